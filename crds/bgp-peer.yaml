@@ -404,6 +404,21 @@ spec:
                   additionalProperties:
                     type: string
                     maxLength: 4096
+                nodeCounts:
+                  type: object
+                  description: Counts the selected nodes. A node is ready if all its sessions work.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: integer
                   description: The number of nodes that this BGPPeer selects.

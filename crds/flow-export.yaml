@@ -258,6 +258,21 @@ spec:
                   description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
+                nodeCounts:
+                  type: object
+                  description: Counts the selected nodes that follow no older FlowExport. A node is ready if it exports.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: integer
                   description: How many nodes export flow records.

@@ -411,6 +411,21 @@ spec:
                   type: integer
                   description: How many Subnets send their outgoing traffic through this Gateway.
                   minimum: 0
+                nodeCounts:
+                  type: object
+                  description: Counts the nodes that are Active, Standby or Down. A node is ready unless it is Down.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: array
                   description: The Gateway's active node and its standby nodes. The list also shows nodes that match spec.placement but are unable to run the Gateway.

@@ -305,6 +305,21 @@ spec:
                   type: integer
                   description: The number of pods whose traffic is copied.
                   minimum: 0
+                nodeCounts:
+                  type: object
+                  description: Counts the nodes on which the mirrored pods run. A node is ready if it mirrors.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: array
                   description: The nodes on which the mirrored pods run, at most 16.

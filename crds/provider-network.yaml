@@ -225,6 +225,21 @@ spec:
                   description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
+                nodeCounts:
+                  type: object
+                  description: Counts the nodes that should be connected to the physical network. A node is ready if it is connected.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: object
                   description: How many nodes are connected to the physical network.

@@ -243,6 +243,21 @@ spec:
                   additionalProperties:
                     type: string
                     maxLength: 4096
+                nodeCounts:
+                  type: object
+                  description: Counts the border nodes. A node is ready if it is healthy. Each VpcPeering reports whether its traffic reaches the other cluster.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: array
                   description: The nodes of this cluster that carry the traffic to the other cluster (border nodes).

@@ -265,7 +265,7 @@ spec:
                           properties:
                             protocol:
                               type: string
-                              description: The protocol. ICMP also covers ICMPv6.
+                              description: The protocol. The default is TCP. ICMP also covers ICMPv6.
                               enum:
                                 - TCP
                                 - UDP
@@ -281,14 +281,14 @@ spec:
                               description: The last destination port of a range.
                               minimum: 1
                               maximum: 65535
-                          required:
-                            - protocol
                           x-kubernetes-validations:
                             - rule: "!has(self.endPort) || has(self.port)"
                               message: "endPort needs port: write the first port of the range as port, the last as endPort"
                             - rule: "!has(self.endPort) || !has(self.port) || self.endPort >= self.port"
                               message: "endPort is smaller than port: write the first port of the range as port, the last as endPort"
-                            - rule: self.protocol != 'ICMP' || !has(self.port)
+                            - rule: has(self.protocol) || has(self.port)
+                              message: "needs port or protocol: write port for one TCP port, or protocol for all its ports"
+                            - rule: "!has(self.protocol) || self.protocol != 'ICMP' || !has(self.port)"
                               fieldPath: .port
                               message: "ICMP has no ports: remove port"
                         x-kubernetes-list-type: atomic
@@ -370,7 +370,7 @@ spec:
                           properties:
                             protocol:
                               type: string
-                              description: The protocol. ICMP also covers ICMPv6.
+                              description: The protocol. The default is TCP. ICMP also covers ICMPv6.
                               enum:
                                 - TCP
                                 - UDP
@@ -386,14 +386,14 @@ spec:
                               description: The last destination port of a range.
                               minimum: 1
                               maximum: 65535
-                          required:
-                            - protocol
                           x-kubernetes-validations:
                             - rule: "!has(self.endPort) || has(self.port)"
                               message: "endPort needs port: write the first port of the range as port, the last as endPort"
                             - rule: "!has(self.endPort) || !has(self.port) || self.endPort >= self.port"
                               message: "endPort is smaller than port: write the first port of the range as port, the last as endPort"
-                            - rule: self.protocol != 'ICMP' || !has(self.port)
+                            - rule: has(self.protocol) || has(self.port)
+                              message: "needs port or protocol: write port for one TCP port, or protocol for all its ports"
+                            - rule: "!has(self.protocol) || self.protocol != 'ICMP' || !has(self.port)"
                               fieldPath: .port
                               message: "ICMP has no ports: remove port"
                         x-kubernetes-list-type: atomic

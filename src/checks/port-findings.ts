@@ -4,6 +4,7 @@ import { nameOf, ownKind, sourceKind } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
 import type { ServiceSpec } from '../manifests/server/service.ts';
 import { selects } from '../model/kubernetes/selector.ts';
+import { portsOfRule } from '../model/policies/group-ports.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { AppFinding, AppModel } from './app-model.ts';
@@ -29,12 +30,12 @@ export function portFindings({ objects }: AppModel, simulation: Simulation): rea
     if (!construct || ownKind(object) !== 'SecurityGroup' || object.spec?.ipSelector) return [];
     const own = namespaceOf(object);
     const { listening, ofServices, isComplete } = portsOf(own, object.metadata.name);
-    return ((object.spec?.ingress ?? []) as readonly SecurityGroupRule[]).flatMap(({ peers = [], ports = [] }) =>
-      ports.flatMap(({ protocol, port, endPort }): readonly AppFinding[] => {
+    return ((object.spec?.ingress ?? []) as readonly SecurityGroupRule[]).flatMap((rule) =>
+      portsOfRule(rule).flatMap(({ protocol, port, endPort }): readonly AppFinding[] => {
         const text = `${protocol} ${port}`;
         if (!isComplete || port === undefined || endPort !== undefined || listening.has(text) || ofServices.has(text))
           return [];
-        const client = peers.find(
+        const client = rule.peers?.find(
           ({ group, namespace = own }) => group && portsOf(namespace, group).listening.has(text),
         );
         const advice = client

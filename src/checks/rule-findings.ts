@@ -1,8 +1,9 @@
 /** Ingress rules of SecurityGroups that cannot have the effect that their author expects. */
-import type { SecurityGroupPort, SecurityGroupRule } from '../api/index.ts';
+import type { SecurityGroupRule } from '../api/index.ts';
 import { nameOf, ownKind, sourceKind } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
 import type { ServiceSpec } from '../manifests/server/service.ts';
+import { type GroupPort, portsOfRule } from '../model/policies/group-ports.ts';
 import { familyOf } from '../net/address.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
@@ -26,8 +27,11 @@ export function ruleFindings({ objects }: AppModel, simulation: Simulation): rea
   });
 }
 
-const rulesOf = (group: ManifestObject): readonly SecurityGroupRule[] =>
-  (group.spec?.ingress ?? []) as readonly SecurityGroupRule[];
+const rulesOf = (group: ManifestObject) =>
+  ((group.spec?.ingress ?? []) as readonly SecurityGroupRule[]).map((rule) => ({
+    ...rule,
+    ports: rule.ports && portsOfRule(rule),
+  }));
 
 /** One member of a group from each Subnet. A group of additional interfaces has none, because only `eth0` is judged. */
 function membersOf({ world }: Simulation, namespace: string, name: string): readonly PlacedPod[] {
@@ -57,7 +61,7 @@ function whyBlocked(
   simulation: Simulation,
   client: PlacedPod,
   server: PlacedPod,
-  traffic: SecurityGroupPort,
+  traffic: GroupPort,
 ): string | undefined {
   // One probe cannot stand for a rule with many ports if the Subnet admits only some ports.
   const { allowFrom = [] } = simulation.world.get('Subnet', server.subnet)!.spec.isolation;

@@ -72,9 +72,9 @@ export interface SecurityGroupPeerProps {
  */
 export interface SecurityGroupPortProps {
   /**
-   * The protocol. ICMP also covers ICMPv6.
+   * The protocol. The default is TCP. ICMP also covers ICMPv6.
    */
-  readonly protocol: 'TCP' | 'UDP' | 'SCTP' | 'ICMP';
+  readonly protocol?: 'TCP' | 'UDP' | 'SCTP' | 'ICMP';
   /**
    * The destination port, or the first of a range. The default is all ports of the protocol.
    */

@@ -19,6 +19,7 @@ const sharedTitles: ReadonlySet<string> = new Set([
   'LabelSelector',
   'LabelSelectorRequirement',
   'PortRange',
+  'NodeCounts',
   'Condition',
   'AddressUsage',
   'ServiceName',

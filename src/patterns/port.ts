@@ -1,5 +1,5 @@
 /** Protocols and ports, for connections and for assertions. */
-import type { SecurityGroupPortProps } from '../constructs/index.ts';
+import type { GroupPort } from '../model/policies/group-ports.ts';
 import { checkNoMore, shown } from './mistakes.ts';
 
 /**
@@ -7,9 +7,9 @@ import { checkNoMore, shown } from './mistakes.ts';
  * listens, so for a Service, use its `targetPort`.
  */
 export class Port {
-  readonly #spec: SecurityGroupPortProps | undefined;
+  readonly #spec: GroupPort | undefined;
 
-  private constructor(spec?: SecurityGroupPortProps) {
+  private constructor(spec?: GroupPort) {
     this.#spec = spec;
   }
 
@@ -70,7 +70,7 @@ export class Port {
   }
 
   /** @internal The entry of a rule's `ports`; `undefined` for all traffic. */
-  get _spec(): SecurityGroupPortProps | undefined {
+  get _spec(): GroupPort | undefined {
     return this.#spec;
   }
 
@@ -82,14 +82,14 @@ export class Port {
   }
 }
 
-type Protocol = SecurityGroupPortProps['protocol'];
+type Protocol = GroupPort['protocol'];
 
-function single(protocol: Protocol, ports: readonly number[]): SecurityGroupPortProps {
+function single(protocol: Protocol, ports: readonly number[]): GroupPort {
   checkNoMore(`Port.${protocol.toLowerCase()}`, ports.slice(1), 'Pass a list such as [Port.tcp(80), Port.tcp(443)].');
   return range(protocol, ports[0]!, ports[0]!);
 }
 
-function range(protocol: Protocol, first: number, last: number): SecurityGroupPortProps {
+function range(protocol: Protocol, first: number, last: number): GroupPort {
   for (const port of [first, last])
     if (!Number.isInteger(port) || port < 1 || port > 65_535)
       throw new Error(`A port must be a whole number from 1 to 65535, but is ${shown(port)}.`);

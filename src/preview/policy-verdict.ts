@@ -16,6 +16,7 @@ import {
   inForce,
 } from '../model/policies/cluster-network-policies.ts';
 import { isMeant } from '../model/policies/domain-names.ts';
+import { portsOfRule } from '../model/policies/group-ports.ts';
 import { type PodSetFacts, peerSet } from '../model/policies/pod-sets.ts';
 import { byAge } from '../model/precedence.ts';
 import { familyOf, parseAddress } from '../net/address.ts';
@@ -221,14 +222,15 @@ class Question {
     return { isAllowed, policies: isAllowed ? allowing : [...said.keys()], byRule: isAllowed };
   }
 
-  #groupAllows(own: string, { peers = [], ports = [] }: SecurityGroupRule): boolean {
+  #groupAllows(own: string, rule: SecurityGroupRule): boolean {
+    const { peers = [] } = rule;
     const isPeer =
       this.#isInBlocks(peers.flatMap(({ cidr }) => (cidr === undefined ? [] : { cidr }))) ||
       anyOrAll(
         peers,
         ({ group, namespace = own }) => group !== undefined && this.#isInGroup(`${namespace}/${group}`, this.#other),
       );
-    return this.#matches('Accept', isPeer, ports);
+    return this.#matches('Accept', isPeer, portsOfRule(rule));
   }
 
   #matches(action: string, isPeer: Maybe, ports: readonly TrafficPort[]): boolean {

@@ -1807,6 +1807,21 @@ spec:
                   additionalProperties:
                     type: string
                     maxLength: 4096
+                nodeCounts:
+                  type: object
+                  description: Counts the border nodes. A node is ready if it is healthy. Each VpcPeering reports whether its traffic reaches the other cluster.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: array
                   description: The nodes of this cluster that carry the traffic to the other cluster (border nodes).
@@ -7223,6 +7238,21 @@ spec:
                   type: integer
                   description: How many Subnets send their outgoing traffic through this Gateway.
                   minimum: 0
+                nodeCounts:
+                  type: object
+                  description: Counts the nodes that are Active, Standby or Down. A node is ready unless it is Down.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: array
                   description: The Gateway's active node and its standby nodes. The list also shows nodes that match spec.placement but are unable to run the Gateway.
@@ -8741,7 +8771,7 @@ spec:
                           properties:
                             protocol:
                               type: string
-                              description: The protocol. ICMP also covers ICMPv6.
+                              description: The protocol. The default is TCP. ICMP also covers ICMPv6.
                               enum:
                                 - TCP
                                 - UDP
@@ -8757,14 +8787,14 @@ spec:
                               description: The last destination port of a range.
                               minimum: 1
                               maximum: 65535
-                          required:
-                            - protocol
                           x-kubernetes-validations:
                             - rule: "!has(self.endPort) || has(self.port)"
                               message: "endPort needs port: write the first port of the range as port, the last as endPort"
                             - rule: "!has(self.endPort) || !has(self.port) || self.endPort >= self.port"
                               message: "endPort is smaller than port: write the first port of the range as port, the last as endPort"
-                            - rule: self.protocol != 'ICMP' || !has(self.port)
+                            - rule: has(self.protocol) || has(self.port)
+                              message: "needs port or protocol: write port for one TCP port, or protocol for all its ports"
+                            - rule: "!has(self.protocol) || self.protocol != 'ICMP' || !has(self.port)"
                               fieldPath: .port
                               message: "ICMP has no ports: remove port"
                         x-kubernetes-list-type: atomic
@@ -8846,7 +8876,7 @@ spec:
                           properties:
                             protocol:
                               type: string
-                              description: The protocol. ICMP also covers ICMPv6.
+                              description: The protocol. The default is TCP. ICMP also covers ICMPv6.
                               enum:
                                 - TCP
                                 - UDP
@@ -8862,14 +8892,14 @@ spec:
                               description: The last destination port of a range.
                               minimum: 1
                               maximum: 65535
-                          required:
-                            - protocol
                           x-kubernetes-validations:
                             - rule: "!has(self.endPort) || has(self.port)"
                               message: "endPort needs port: write the first port of the range as port, the last as endPort"
                             - rule: "!has(self.endPort) || !has(self.port) || self.endPort >= self.port"
                               message: "endPort is smaller than port: write the first port of the range as port, the last as endPort"
-                            - rule: self.protocol != 'ICMP' || !has(self.port)
+                            - rule: has(self.protocol) || has(self.port)
+                              message: "needs port or protocol: write port for one TCP port, or protocol for all its ports"
+                            - rule: "!has(self.protocol) || self.protocol != 'ICMP' || !has(self.port)"
                               fieldPath: .port
                               message: "ICMP has no ports: remove port"
                         x-kubernetes-list-type: atomic
@@ -9289,6 +9319,21 @@ spec:
                   type: integer
                   description: The number of pods whose traffic is copied.
                   minimum: 0
+                nodeCounts:
+                  type: object
+                  description: Counts the nodes on which the mirrored pods run. A node is ready if it mirrors.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: array
                   description: The nodes on which the mirrored pods run, at most 16.
@@ -9979,6 +10024,21 @@ spec:
                   description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
+                nodeCounts:
+                  type: object
+                  description: Counts the nodes that should be connected to the physical network. A node is ready if it is connected.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: object
                   description: How many nodes are connected to the physical network.
@@ -10445,6 +10505,21 @@ spec:
                   additionalProperties:
                     type: string
                     maxLength: 4096
+                nodeCounts:
+                  type: object
+                  description: Counts the selected nodes. A node is ready if all its sessions work.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: integer
                   description: The number of nodes that this BGPPeer selects.
@@ -10841,6 +10916,21 @@ spec:
                   description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
+                nodeCounts:
+                  type: object
+                  description: Counts the selected nodes that follow no older FlowExport. A node is ready if it exports.
+                  properties:
+                    ready:
+                      type: integer
+                      description: The number of these nodes that are ready.
+                      minimum: 0
+                    total:
+                      type: integer
+                      description: The number of these nodes.
+                      minimum: 0
+                  required:
+                    - ready
+                    - total
                 nodes:
                   type: integer
                   description: How many nodes export flow records.

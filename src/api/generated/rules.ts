@@ -1266,7 +1266,11 @@ const tree123: RuleTree = {
       message: 'endPort is smaller than port: write the first port of the range as port, the last as endPort',
     },
     {
-      rule: "self.protocol != 'ICMP' || !has(self.port)",
+      rule: 'has(self.protocol) || has(self.port)',
+      message: 'needs port or protocol: write port for one TCP port, or protocol for all its ports',
+    },
+    {
+      rule: "!has(self.protocol) || self.protocol != 'ICMP' || !has(self.port)",
       fieldPath: '.port',
       message: 'ICMP has no ports: remove port',
     },

@@ -612,6 +612,10 @@ export interface RemoteClusterStatus {
     readonly [k: string]: string;
   };
   /**
+   * Counts the border nodes. A node is ready if it is healthy. Each VpcPeering reports whether its traffic reaches the other cluster.
+   */
+  readonly nodeCounts?: NodeCounts;
+  /**
    * The nodes of this cluster that carry the traffic to the other cluster (border nodes).
    */
   readonly nodes?: readonly string[];
@@ -627,6 +631,20 @@ export interface RemoteClusterStatus {
    * The information that this cluster last read from the other cluster: its nodes, peerings and exported Services. If the other cluster publishes invalid information, the last valid copy stays here.
    */
   readonly heard?: ClusterOffer;
+}
+
+/**
+ * Counts the border nodes. A node is ready if it is healthy. Each VpcPeering reports whether its traffic reaches the other cluster.
+ */
+export interface NodeCounts {
+  /**
+   * The number of these nodes that are ready.
+   */
+  readonly ready: number;
+  /**
+   * The number of these nodes.
+   */
+  readonly total: number;
 }
 
 /**
@@ -2178,6 +2196,10 @@ export interface GatewayStatus {
    */
   readonly subnets?: number;
   /**
+   * Counts the nodes that are Active, Standby or Down. A node is ready unless it is Down.
+   */
+  readonly nodeCounts?: NodeCounts;
+  /**
    * The Gateway's active node and its standby nodes. The list also shows nodes that match spec.placement but are unable to run the Gateway.
    */
   readonly nodes?: readonly GatewayNode[];
@@ -2562,9 +2584,9 @@ export interface SecurityGroupPeer {
  */
 export interface SecurityGroupPort {
   /**
-   * The protocol. ICMP also covers ICMPv6.
+   * The protocol. The default is TCP. ICMP also covers ICMPv6.
    */
-  readonly protocol: 'TCP' | 'UDP' | 'SCTP' | 'ICMP';
+  readonly protocol?: 'TCP' | 'UDP' | 'SCTP' | 'ICMP';
   /**
    * The destination port, or the first of a range. The default is all ports of the protocol.
    */
@@ -2721,6 +2743,10 @@ export interface MirrorSessionStatus {
    * The number of pods whose traffic is copied.
    */
   readonly pods?: number;
+  /**
+   * Counts the nodes on which the mirrored pods run. A node is ready if it mirrors.
+   */
+  readonly nodeCounts?: NodeCounts;
   /**
    * The nodes on which the mirrored pods run, at most 16.
    */
@@ -2884,6 +2910,10 @@ export interface ProviderNetworkStatus {
    */
   readonly observedGeneration?: number;
   /**
+   * Counts the nodes that should be connected to the physical network. A node is ready if it is connected.
+   */
+  readonly nodeCounts?: NodeCounts;
+  /**
    * How many nodes are connected to the physical network.
    */
   readonly nodes?: ProviderNetworkNodes;
@@ -3046,6 +3076,10 @@ export interface BGPPeerStatus {
     readonly [k: string]: string;
   };
   /**
+   * Counts the selected nodes. A node is ready if all its sessions work.
+   */
+  readonly nodeCounts?: NodeCounts;
+  /**
    * The number of nodes that this BGPPeer selects.
    */
   readonly nodes?: number;
@@ -3191,6 +3225,10 @@ export interface FlowExportStatus {
    * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
+  /**
+   * Counts the selected nodes that follow no older FlowExport. A node is ready if it exports.
+   */
+  readonly nodeCounts?: NodeCounts;
   /**
    * How many nodes export flow records.
    */

@@ -32522,7 +32522,7 @@ const schema22 = {
                     port: { type: 'integer', minimum: 1, maximum: 65535 },
                     endPort: { type: 'integer', minimum: 1, maximum: 65535 },
                   },
-                  required: ['protocol'],
+                  required: [],
                   additionalProperties: false,
                 },
               },
@@ -32564,7 +32564,7 @@ const schema22 = {
                     port: { type: 'integer', minimum: 1, maximum: 65535 },
                     endPort: { type: 'integer', minimum: 1, maximum: 65535 },
                   },
-                  required: ['protocol'],
+                  required: [],
                   additionalProperties: false,
                 },
               },
@@ -33862,24 +33862,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                     for (let i8 = 0; i8 < len7; i8++) {
                       const data33 = data32[i8];
                       if (data33 && typeof data33 == 'object' && !Array.isArray(data33)) {
-                        if (data33.protocol === undefined) {
-                          const err70 = {
-                            instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8,
-                            schemaPath: '#/properties/spec/properties/ingress/items/properties/ports/items/required',
-                            keyword: 'required',
-                            params: { missingProperty: 'protocol' },
-                            message: "must have required property '" + 'protocol' + "'",
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err70];
-                          } else {
-                            vErrors.push(err70);
-                          }
-                          errors++;
-                        }
                         for (const key10 in data33) {
                           if (!(key10 === 'protocol' || key10 === 'port' || key10 === 'endPort')) {
-                            const err71 = {
+                            const err70 = {
                               instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8,
                               schemaPath:
                                 '#/properties/spec/properties/ingress/items/properties/ports/items/additionalProperties',
@@ -33888,9 +33873,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err71];
+                              vErrors = [err70];
                             } else {
-                              vErrors.push(err71);
+                              vErrors.push(err70);
                             }
                             errors++;
                           }
@@ -33898,7 +33883,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                         if (data33.protocol !== undefined) {
                           const data34 = data33.protocol;
                           if (typeof data34 !== 'string') {
-                            const err72 = {
+                            const err71 = {
                               instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8 + '/protocol',
                               schemaPath:
                                 '#/properties/spec/properties/ingress/items/properties/ports/items/properties/protocol/type',
@@ -33907,14 +33892,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err72];
+                              vErrors = [err71];
                             } else {
-                              vErrors.push(err72);
+                              vErrors.push(err71);
                             }
                             errors++;
                           }
                           if (!(data34 === 'TCP' || data34 === 'UDP' || data34 === 'SCTP' || data34 === 'ICMP')) {
-                            const err73 = {
+                            const err72 = {
                               instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8 + '/protocol',
                               schemaPath:
                                 '#/properties/spec/properties/ingress/items/properties/ports/items/properties/protocol/enum',
@@ -33927,9 +33912,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err73];
+                              vErrors = [err72];
                             } else {
-                              vErrors.push(err73);
+                              vErrors.push(err72);
                             }
                             errors++;
                           }
@@ -33937,7 +33922,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                         if (data33.port !== undefined) {
                           const data35 = data33.port;
                           if (!(typeof data35 == 'number' && !(data35 % 1) && !isNaN(data35) && isFinite(data35))) {
-                            const err74 = {
+                            const err73 = {
                               instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8 + '/port',
                               schemaPath:
                                 '#/properties/spec/properties/ingress/items/properties/ports/items/properties/port/type',
@@ -33946,15 +33931,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be integer',
                             };
                             if (vErrors === null) {
-                              vErrors = [err74];
+                              vErrors = [err73];
                             } else {
-                              vErrors.push(err74);
+                              vErrors.push(err73);
                             }
                             errors++;
                           }
                           if (typeof data35 == 'number' && isFinite(data35)) {
                             if (data35 > 65535 || isNaN(data35)) {
-                              const err75 = {
+                              const err74 = {
                                 instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8 + '/port',
                                 schemaPath:
                                   '#/properties/spec/properties/ingress/items/properties/ports/items/properties/port/maximum',
@@ -33963,14 +33948,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be <= 65535',
                               };
                               if (vErrors === null) {
-                                vErrors = [err75];
+                                vErrors = [err74];
                               } else {
-                                vErrors.push(err75);
+                                vErrors.push(err74);
                               }
                               errors++;
                             }
                             if (data35 < 1 || isNaN(data35)) {
-                              const err76 = {
+                              const err75 = {
                                 instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8 + '/port',
                                 schemaPath:
                                   '#/properties/spec/properties/ingress/items/properties/ports/items/properties/port/minimum',
@@ -33979,9 +33964,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be >= 1',
                               };
                               if (vErrors === null) {
-                                vErrors = [err76];
+                                vErrors = [err75];
                               } else {
-                                vErrors.push(err76);
+                                vErrors.push(err75);
                               }
                               errors++;
                             }
@@ -33990,7 +33975,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                         if (data33.endPort !== undefined) {
                           const data36 = data33.endPort;
                           if (!(typeof data36 == 'number' && !(data36 % 1) && !isNaN(data36) && isFinite(data36))) {
-                            const err77 = {
+                            const err76 = {
                               instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8 + '/endPort',
                               schemaPath:
                                 '#/properties/spec/properties/ingress/items/properties/ports/items/properties/endPort/type',
@@ -33999,15 +33984,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be integer',
                             };
                             if (vErrors === null) {
-                              vErrors = [err77];
+                              vErrors = [err76];
                             } else {
-                              vErrors.push(err77);
+                              vErrors.push(err76);
                             }
                             errors++;
                           }
                           if (typeof data36 == 'number' && isFinite(data36)) {
                             if (data36 > 65535 || isNaN(data36)) {
-                              const err78 = {
+                              const err77 = {
                                 instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8 + '/endPort',
                                 schemaPath:
                                   '#/properties/spec/properties/ingress/items/properties/ports/items/properties/endPort/maximum',
@@ -34016,14 +34001,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be <= 65535',
                               };
                               if (vErrors === null) {
-                                vErrors = [err78];
+                                vErrors = [err77];
                               } else {
-                                vErrors.push(err78);
+                                vErrors.push(err77);
                               }
                               errors++;
                             }
                             if (data36 < 1 || isNaN(data36)) {
-                              const err79 = {
+                              const err78 = {
                                 instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8 + '/endPort',
                                 schemaPath:
                                   '#/properties/spec/properties/ingress/items/properties/ports/items/properties/endPort/minimum',
@@ -34032,16 +34017,16 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be >= 1',
                               };
                               if (vErrors === null) {
-                                vErrors = [err79];
+                                vErrors = [err78];
                               } else {
-                                vErrors.push(err79);
+                                vErrors.push(err78);
                               }
                               errors++;
                             }
                           }
                         }
                       } else {
-                        const err80 = {
+                        const err79 = {
                           instancePath: instancePath + '/spec/ingress/' + i6 + '/ports/' + i8,
                           schemaPath: '#/properties/spec/properties/ingress/items/properties/ports/items/type',
                           keyword: 'type',
@@ -34049,15 +34034,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err80];
+                          vErrors = [err79];
                         } else {
-                          vErrors.push(err80);
+                          vErrors.push(err79);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err81 = {
+                    const err80 = {
                       instancePath: instancePath + '/spec/ingress/' + i6 + '/ports',
                       schemaPath: '#/properties/spec/properties/ingress/items/properties/ports/type',
                       keyword: 'type',
@@ -34065,15 +34050,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err81];
+                      vErrors = [err80];
                     } else {
-                      vErrors.push(err81);
+                      vErrors.push(err80);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err82 = {
+                const err81 = {
                   instancePath: instancePath + '/spec/ingress/' + i6,
                   schemaPath: '#/properties/spec/properties/ingress/items/type',
                   keyword: 'type',
@@ -34081,15 +34066,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err82];
+                  vErrors = [err81];
                 } else {
-                  vErrors.push(err82);
+                  vErrors.push(err81);
                 }
                 errors++;
               }
             }
           } else {
-            const err83 = {
+            const err82 = {
               instancePath: instancePath + '/spec/ingress',
               schemaPath: '#/properties/spec/properties/ingress/type',
               keyword: 'type',
@@ -34097,9 +34082,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err83];
+              vErrors = [err82];
             } else {
-              vErrors.push(err83);
+              vErrors.push(err82);
             }
             errors++;
           }
@@ -34108,7 +34093,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
           const data37 = data3.egress;
           if (Array.isArray(data37)) {
             if (data37.length > 32) {
-              const err84 = {
+              const err83 = {
                 instancePath: instancePath + '/spec/egress',
                 schemaPath: '#/properties/spec/properties/egress/maxItems',
                 keyword: 'maxItems',
@@ -34116,9 +34101,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 32 items',
               };
               if (vErrors === null) {
-                vErrors = [err84];
+                vErrors = [err83];
               } else {
-                vErrors.push(err84);
+                vErrors.push(err83);
               }
               errors++;
             }
@@ -34127,7 +34112,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
               const data38 = data37[i9];
               if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
                 if (data38.name === undefined) {
-                  const err85 = {
+                  const err84 = {
                     instancePath: instancePath + '/spec/egress/' + i9,
                     schemaPath: '#/properties/spec/properties/egress/items/required',
                     keyword: 'required',
@@ -34135,15 +34120,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err85];
+                    vErrors = [err84];
                   } else {
-                    vErrors.push(err85);
+                    vErrors.push(err84);
                   }
                   errors++;
                 }
                 for (const key11 in data38) {
                   if (!(key11 === 'name' || key11 === 'peers' || key11 === 'ports')) {
-                    const err86 = {
+                    const err85 = {
                       instancePath: instancePath + '/spec/egress/' + i9,
                       schemaPath: '#/properties/spec/properties/egress/items/additionalProperties',
                       keyword: 'additionalProperties',
@@ -34151,9 +34136,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err86];
+                      vErrors = [err85];
                     } else {
-                      vErrors.push(err86);
+                      vErrors.push(err85);
                     }
                     errors++;
                   }
@@ -34162,7 +34147,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                   const data39 = data38.name;
                   if (typeof data39 === 'string') {
                     if (data39.length > 63) {
-                      const err87 = {
+                      const err86 = {
                         instancePath: instancePath + '/spec/egress/' + i9 + '/name',
                         schemaPath: '#/properties/spec/properties/egress/items/properties/name/maxLength',
                         keyword: 'maxLength',
@@ -34170,14 +34155,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err87];
+                        vErrors = [err86];
                       } else {
-                        vErrors.push(err87);
+                        vErrors.push(err86);
                       }
                       errors++;
                     }
                   } else {
-                    const err88 = {
+                    const err87 = {
                       instancePath: instancePath + '/spec/egress/' + i9 + '/name',
                       schemaPath: '#/properties/spec/properties/egress/items/properties/name/type',
                       keyword: 'type',
@@ -34185,9 +34170,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err88];
+                      vErrors = [err87];
                     } else {
-                      vErrors.push(err88);
+                      vErrors.push(err87);
                     }
                     errors++;
                   }
@@ -34196,7 +34181,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                   const data40 = data38.peers;
                   if (Array.isArray(data40)) {
                     if (data40.length > 16) {
-                      const err89 = {
+                      const err88 = {
                         instancePath: instancePath + '/spec/egress/' + i9 + '/peers',
                         schemaPath: '#/properties/spec/properties/egress/items/properties/peers/maxItems',
                         keyword: 'maxItems',
@@ -34204,14 +34189,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err89];
+                        vErrors = [err88];
                       } else {
-                        vErrors.push(err89);
+                        vErrors.push(err88);
                       }
                       errors++;
                     }
                     if (data40.length < 1) {
-                      const err90 = {
+                      const err89 = {
                         instancePath: instancePath + '/spec/egress/' + i9 + '/peers',
                         schemaPath: '#/properties/spec/properties/egress/items/properties/peers/minItems',
                         keyword: 'minItems',
@@ -34219,9 +34204,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have fewer than 1 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err90];
+                        vErrors = [err89];
                       } else {
-                        vErrors.push(err90);
+                        vErrors.push(err89);
                       }
                       errors++;
                     }
@@ -34231,7 +34216,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       if (data41 && typeof data41 == 'object' && !Array.isArray(data41)) {
                         for (const key12 in data41) {
                           if (!(key12 === 'group' || key12 === 'namespace' || key12 === 'cidr')) {
-                            const err91 = {
+                            const err90 = {
                               instancePath: instancePath + '/spec/egress/' + i9 + '/peers/' + i10,
                               schemaPath:
                                 '#/properties/spec/properties/egress/items/properties/peers/items/additionalProperties',
@@ -34240,9 +34225,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err91];
+                              vErrors = [err90];
                             } else {
-                              vErrors.push(err91);
+                              vErrors.push(err90);
                             }
                             errors++;
                           }
@@ -34251,7 +34236,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           const data42 = data41.group;
                           if (typeof data42 === 'string') {
                             if (data42.length > 63) {
-                              const err92 = {
+                              const err91 = {
                                 instancePath: instancePath + '/spec/egress/' + i9 + '/peers/' + i10 + '/group',
                                 schemaPath:
                                   '#/properties/spec/properties/egress/items/properties/peers/items/properties/group/maxLength',
@@ -34260,14 +34245,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err92];
+                                vErrors = [err91];
                               } else {
-                                vErrors.push(err92);
+                                vErrors.push(err91);
                               }
                               errors++;
                             }
                           } else {
-                            const err93 = {
+                            const err92 = {
                               instancePath: instancePath + '/spec/egress/' + i9 + '/peers/' + i10 + '/group',
                               schemaPath:
                                 '#/properties/spec/properties/egress/items/properties/peers/items/properties/group/type',
@@ -34276,9 +34261,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err93];
+                              vErrors = [err92];
                             } else {
-                              vErrors.push(err93);
+                              vErrors.push(err92);
                             }
                             errors++;
                           }
@@ -34287,7 +34272,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           const data43 = data41.namespace;
                           if (typeof data43 === 'string') {
                             if (data43.length > 63) {
-                              const err94 = {
+                              const err93 = {
                                 instancePath: instancePath + '/spec/egress/' + i9 + '/peers/' + i10 + '/namespace',
                                 schemaPath:
                                   '#/properties/spec/properties/egress/items/properties/peers/items/properties/namespace/maxLength',
@@ -34296,14 +34281,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err94];
+                                vErrors = [err93];
                               } else {
-                                vErrors.push(err94);
+                                vErrors.push(err93);
                               }
                               errors++;
                             }
                           } else {
-                            const err95 = {
+                            const err94 = {
                               instancePath: instancePath + '/spec/egress/' + i9 + '/peers/' + i10 + '/namespace',
                               schemaPath:
                                 '#/properties/spec/properties/egress/items/properties/peers/items/properties/namespace/type',
@@ -34312,9 +34297,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err95];
+                              vErrors = [err94];
                             } else {
-                              vErrors.push(err95);
+                              vErrors.push(err94);
                             }
                             errors++;
                           }
@@ -34323,7 +34308,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           const data44 = data41.cidr;
                           if (typeof data44 === 'string') {
                             if (data44.length > 64) {
-                              const err96 = {
+                              const err95 = {
                                 instancePath: instancePath + '/spec/egress/' + i9 + '/peers/' + i10 + '/cidr',
                                 schemaPath:
                                   '#/properties/spec/properties/egress/items/properties/peers/items/properties/cidr/maxLength',
@@ -34332,14 +34317,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 64 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err96];
+                                vErrors = [err95];
                               } else {
-                                vErrors.push(err96);
+                                vErrors.push(err95);
                               }
                               errors++;
                             }
                           } else {
-                            const err97 = {
+                            const err96 = {
                               instancePath: instancePath + '/spec/egress/' + i9 + '/peers/' + i10 + '/cidr',
                               schemaPath:
                                 '#/properties/spec/properties/egress/items/properties/peers/items/properties/cidr/type',
@@ -34348,15 +34333,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err97];
+                              vErrors = [err96];
                             } else {
-                              vErrors.push(err97);
+                              vErrors.push(err96);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err98 = {
+                        const err97 = {
                           instancePath: instancePath + '/spec/egress/' + i9 + '/peers/' + i10,
                           schemaPath: '#/properties/spec/properties/egress/items/properties/peers/items/type',
                           keyword: 'type',
@@ -34364,15 +34349,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err98];
+                          vErrors = [err97];
                         } else {
-                          vErrors.push(err98);
+                          vErrors.push(err97);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err99 = {
+                    const err98 = {
                       instancePath: instancePath + '/spec/egress/' + i9 + '/peers',
                       schemaPath: '#/properties/spec/properties/egress/items/properties/peers/type',
                       keyword: 'type',
@@ -34380,9 +34365,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err99];
+                      vErrors = [err98];
                     } else {
-                      vErrors.push(err99);
+                      vErrors.push(err98);
                     }
                     errors++;
                   }
@@ -34391,12 +34376,27 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                   const data45 = data38.ports;
                   if (Array.isArray(data45)) {
                     if (data45.length > 16) {
-                      const err100 = {
+                      const err99 = {
                         instancePath: instancePath + '/spec/egress/' + i9 + '/ports',
                         schemaPath: '#/properties/spec/properties/egress/items/properties/ports/maxItems',
                         keyword: 'maxItems',
                         params: { limit: 16 },
                         message: 'must NOT have more than 16 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err99];
+                      } else {
+                        vErrors.push(err99);
+                      }
+                      errors++;
+                    }
+                    if (data45.length < 1) {
+                      const err100 = {
+                        instancePath: instancePath + '/spec/egress/' + i9 + '/ports',
+                        schemaPath: '#/properties/spec/properties/egress/items/properties/ports/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
                       };
                       if (vErrors === null) {
                         vErrors = [err100];
@@ -34405,43 +34405,13 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    if (data45.length < 1) {
-                      const err101 = {
-                        instancePath: instancePath + '/spec/egress/' + i9 + '/ports',
-                        schemaPath: '#/properties/spec/properties/egress/items/properties/ports/minItems',
-                        keyword: 'minItems',
-                        params: { limit: 1 },
-                        message: 'must NOT have fewer than 1 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err101];
-                      } else {
-                        vErrors.push(err101);
-                      }
-                      errors++;
-                    }
                     const len10 = data45.length;
                     for (let i11 = 0; i11 < len10; i11++) {
                       const data46 = data45[i11];
                       if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
-                        if (data46.protocol === undefined) {
-                          const err102 = {
-                            instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11,
-                            schemaPath: '#/properties/spec/properties/egress/items/properties/ports/items/required',
-                            keyword: 'required',
-                            params: { missingProperty: 'protocol' },
-                            message: "must have required property '" + 'protocol' + "'",
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err102];
-                          } else {
-                            vErrors.push(err102);
-                          }
-                          errors++;
-                        }
                         for (const key13 in data46) {
                           if (!(key13 === 'protocol' || key13 === 'port' || key13 === 'endPort')) {
-                            const err103 = {
+                            const err101 = {
                               instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11,
                               schemaPath:
                                 '#/properties/spec/properties/egress/items/properties/ports/items/additionalProperties',
@@ -34450,9 +34420,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err103];
+                              vErrors = [err101];
                             } else {
-                              vErrors.push(err103);
+                              vErrors.push(err101);
                             }
                             errors++;
                           }
@@ -34460,7 +34430,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                         if (data46.protocol !== undefined) {
                           const data47 = data46.protocol;
                           if (typeof data47 !== 'string') {
-                            const err104 = {
+                            const err102 = {
                               instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11 + '/protocol',
                               schemaPath:
                                 '#/properties/spec/properties/egress/items/properties/ports/items/properties/protocol/type',
@@ -34469,14 +34439,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err104];
+                              vErrors = [err102];
                             } else {
-                              vErrors.push(err104);
+                              vErrors.push(err102);
                             }
                             errors++;
                           }
                           if (!(data47 === 'TCP' || data47 === 'UDP' || data47 === 'SCTP' || data47 === 'ICMP')) {
-                            const err105 = {
+                            const err103 = {
                               instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11 + '/protocol',
                               schemaPath:
                                 '#/properties/spec/properties/egress/items/properties/ports/items/properties/protocol/enum',
@@ -34489,9 +34459,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err105];
+                              vErrors = [err103];
                             } else {
-                              vErrors.push(err105);
+                              vErrors.push(err103);
                             }
                             errors++;
                           }
@@ -34499,7 +34469,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                         if (data46.port !== undefined) {
                           const data48 = data46.port;
                           if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
-                            const err106 = {
+                            const err104 = {
                               instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11 + '/port',
                               schemaPath:
                                 '#/properties/spec/properties/egress/items/properties/ports/items/properties/port/type',
@@ -34508,15 +34478,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be integer',
                             };
                             if (vErrors === null) {
-                              vErrors = [err106];
+                              vErrors = [err104];
                             } else {
-                              vErrors.push(err106);
+                              vErrors.push(err104);
                             }
                             errors++;
                           }
                           if (typeof data48 == 'number' && isFinite(data48)) {
                             if (data48 > 65535 || isNaN(data48)) {
-                              const err107 = {
+                              const err105 = {
                                 instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11 + '/port',
                                 schemaPath:
                                   '#/properties/spec/properties/egress/items/properties/ports/items/properties/port/maximum',
@@ -34525,14 +34495,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be <= 65535',
                               };
                               if (vErrors === null) {
-                                vErrors = [err107];
+                                vErrors = [err105];
                               } else {
-                                vErrors.push(err107);
+                                vErrors.push(err105);
                               }
                               errors++;
                             }
                             if (data48 < 1 || isNaN(data48)) {
-                              const err108 = {
+                              const err106 = {
                                 instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11 + '/port',
                                 schemaPath:
                                   '#/properties/spec/properties/egress/items/properties/ports/items/properties/port/minimum',
@@ -34541,9 +34511,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be >= 1',
                               };
                               if (vErrors === null) {
-                                vErrors = [err108];
+                                vErrors = [err106];
                               } else {
-                                vErrors.push(err108);
+                                vErrors.push(err106);
                               }
                               errors++;
                             }
@@ -34552,7 +34522,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                         if (data46.endPort !== undefined) {
                           const data49 = data46.endPort;
                           if (!(typeof data49 == 'number' && !(data49 % 1) && !isNaN(data49) && isFinite(data49))) {
-                            const err109 = {
+                            const err107 = {
                               instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11 + '/endPort',
                               schemaPath:
                                 '#/properties/spec/properties/egress/items/properties/ports/items/properties/endPort/type',
@@ -34561,15 +34531,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be integer',
                             };
                             if (vErrors === null) {
-                              vErrors = [err109];
+                              vErrors = [err107];
                             } else {
-                              vErrors.push(err109);
+                              vErrors.push(err107);
                             }
                             errors++;
                           }
                           if (typeof data49 == 'number' && isFinite(data49)) {
                             if (data49 > 65535 || isNaN(data49)) {
-                              const err110 = {
+                              const err108 = {
                                 instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11 + '/endPort',
                                 schemaPath:
                                   '#/properties/spec/properties/egress/items/properties/ports/items/properties/endPort/maximum',
@@ -34578,14 +34548,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be <= 65535',
                               };
                               if (vErrors === null) {
-                                vErrors = [err110];
+                                vErrors = [err108];
                               } else {
-                                vErrors.push(err110);
+                                vErrors.push(err108);
                               }
                               errors++;
                             }
                             if (data49 < 1 || isNaN(data49)) {
-                              const err111 = {
+                              const err109 = {
                                 instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11 + '/endPort',
                                 schemaPath:
                                   '#/properties/spec/properties/egress/items/properties/ports/items/properties/endPort/minimum',
@@ -34594,16 +34564,16 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be >= 1',
                               };
                               if (vErrors === null) {
-                                vErrors = [err111];
+                                vErrors = [err109];
                               } else {
-                                vErrors.push(err111);
+                                vErrors.push(err109);
                               }
                               errors++;
                             }
                           }
                         }
                       } else {
-                        const err112 = {
+                        const err110 = {
                           instancePath: instancePath + '/spec/egress/' + i9 + '/ports/' + i11,
                           schemaPath: '#/properties/spec/properties/egress/items/properties/ports/items/type',
                           keyword: 'type',
@@ -34611,15 +34581,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err112];
+                          vErrors = [err110];
                         } else {
-                          vErrors.push(err112);
+                          vErrors.push(err110);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err113 = {
+                    const err111 = {
                       instancePath: instancePath + '/spec/egress/' + i9 + '/ports',
                       schemaPath: '#/properties/spec/properties/egress/items/properties/ports/type',
                       keyword: 'type',
@@ -34627,15 +34597,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err113];
+                      vErrors = [err111];
                     } else {
-                      vErrors.push(err113);
+                      vErrors.push(err111);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err114 = {
+                const err112 = {
                   instancePath: instancePath + '/spec/egress/' + i9,
                   schemaPath: '#/properties/spec/properties/egress/items/type',
                   keyword: 'type',
@@ -34643,15 +34613,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err114];
+                  vErrors = [err112];
                 } else {
-                  vErrors.push(err114);
+                  vErrors.push(err112);
                 }
                 errors++;
               }
             }
           } else {
-            const err115 = {
+            const err113 = {
               instancePath: instancePath + '/spec/egress',
               schemaPath: '#/properties/spec/properties/egress/type',
               keyword: 'type',
@@ -34659,15 +34629,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err115];
+              vErrors = [err113];
             } else {
-              vErrors.push(err115);
+              vErrors.push(err113);
             }
             errors++;
           }
         }
       } else {
-        const err116 = {
+        const err114 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -34675,9 +34645,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err116];
+          vErrors = [err114];
         } else {
-          vErrors.push(err116);
+          vErrors.push(err114);
         }
         errors++;
       }
@@ -34685,7 +34655,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
     if (data.status !== undefined) {
       const data50 = data.status;
       if (!(data50 && typeof data50 == 'object' && !Array.isArray(data50))) {
-        const err117 = {
+        const err115 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -34693,15 +34663,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err117];
+          vErrors = [err115];
         } else {
-          vErrors.push(err117);
+          vErrors.push(err115);
         }
         errors++;
       }
     }
   } else {
-    const err118 = {
+    const err116 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -34709,9 +34679,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err118];
+      vErrors = [err116];
     } else {
-      vErrors.push(err118);
+      vErrors.push(err116);
     }
     errors++;
   }

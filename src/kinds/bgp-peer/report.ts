@@ -80,6 +80,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
     },
     status: {
       nodes: nodes.length,
+      nodeCounts: { ready: nodes.length - new Set(failing.map(({ node }) => node)).size, total: nodes.length },
       sessions: `${sessions.filter(({ isUp }) => isUp).length}/${sessions.length}`,
       announced: prefixes.length - unsent.length,
       learnt: Math.max(0, ...byNode.map((own) => own.reduce((sum, { learnt }) => sum + learnt, 0))),

@@ -22,6 +22,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
     const said = world.get('NodeNetwork', node)?.flowExports?.find((each) => each.name === name);
     return [{ node, shadowedBy: entry.shadowedBy, state: said?.state, message: said?.message ?? '' }];
   });
+  const unshadowed = nodes.filter(({ shadowedBy }) => shadowedBy === undefined);
   return {
     verdicts: {
       Accepted: verdict('Accepted', undefined),
@@ -29,7 +30,10 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
       Programmed: decides && withoutSamples(world) ? tooOld(world) : rows,
       Ready: ready(nodes, decides),
     },
-    status: { nodes: nodes.filter(({ state }) => state === 'Ready').length },
+    status: {
+      nodes: nodes.filter(({ state }) => state === 'Ready').length,
+      nodeCounts: { ready: unshadowed.filter(({ state }) => state === 'Ready').length, total: unshadowed.length },
+    },
   };
 }
 

@@ -10,6 +10,7 @@ import { offerTo } from '../../topology/clusters/offer.ts';
 import { agreement, type Remote, remote, remoteFinding } from '../../topology/clusters/remote-clusters.ts';
 import { remoteNodes } from '../../topology/clusters/remote-nodes.ts';
 import { servicesOfferedTo } from '../../topology/clusterset/offered-exports.ts';
+import { isImpaired } from '../../topology/health/fitness.ts';
 import type { Report } from '../kind.ts';
 
 /** The status of one RemoteCluster. */
@@ -28,8 +29,12 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
   const other = world.derive(remote, name);
   if (!other) {
     const verdicts = { ...fine, Accepted: verdict('Accepted', remoteFinding(world, name)) };
-    return { verdicts, status: { nodes: undefined, link: undefined, offer: undefined, heard: undefined } };
+    return {
+      verdicts,
+      status: { nodes: undefined, nodeCounts: undefined, link: undefined, offer: undefined, heard: undefined },
+    };
   }
+  const nodes = world.derive(borderNodes, name);
   const hearing = world.get('Hearing', name);
   const failure = hearing ? hearing.failure : facts.lastFailure;
   const agreed = agreement(world, other);
@@ -40,7 +45,8 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
       Ready: verdict('Ready', failure ?? unreadiness(world, other)),
     },
     status: {
-      nodes: world.derive(borderNodes, name).map((node) => node.name),
+      nodes: nodes.map((node) => node.name),
+      nodeCounts: { ready: nodes.filter(({ fitness }) => !isImpaired(fitness)).length, total: nodes.length },
       link: typeof agreed === 'string' ? agreed : undefined,
       offer: { ...world.derive(offerTo, name), services: servicesOfferedTo(world, name) },
       heard: hearing && !hearing.failure ? hearing.offer : facts.heard,

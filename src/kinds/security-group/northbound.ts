@@ -5,6 +5,7 @@
 
 import type { SecurityGroupPeer, SecurityGroupRule } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { portsOfRule } from '../../model/policies/group-ports.ts';
 import { groupNamed, podSetKey } from '../../model/policies/pod-sets.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { allowRows } from '../../northbound/allow-rows.ts';
@@ -25,7 +26,7 @@ export function northbound(context: Northbound, world: World<Inputs>, key: strin
   const rows = (view: PolicyView, direction: Direction, rules: readonly SecurityGroupRule[] = []): readonly Row[] =>
     rules.flatMap((rule) => {
       const peers = (rule.peers ?? []).map((peer) => peerOf(namespace, peer));
-      const traffic = { direction, peers, ports: rule.ports ?? [] };
+      const traffic = { direction, peers, ports: portsOfRule(rule) };
       return allowRows(view, `SecurityGroup/${key}`, `${direction}/${rule.name}`, traffic, { 'security-group': key });
     });
   const all = world.derive(vpcsOfSet, podSetKey(subject)).map((vpc) => {

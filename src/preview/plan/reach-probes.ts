@@ -3,6 +3,7 @@ import type { LabelSelector } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { PolicyPort, Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { labelTerms, selectorTerms, selects } from '../../model/kubernetes/selector.ts';
+import { portsOfRule } from '../../model/policies/group-ports.ts';
 import { type PodSetFacts, peerSet } from '../../model/policies/pod-sets.ts';
 import { formatAddress } from '../../net/address.ts';
 import { without } from '../../net/cidr.ts';
@@ -83,7 +84,8 @@ export function mentionsIn(
     }));
   const ofGroups = among.securityGroups
     .flatMap((key) => world.get('SecurityGroup', key)!.spec[direction] ?? [])
-    .map(({ peers = [], ports = [] }) => ({
+    .map((rule) => ({ peers: rule.peers ?? [], ports: portsOfRule(rule) }))
+    .map(({ peers, ports }) => ({
       sets: peers.flatMap(({ group, namespace = pod.namespace }) => {
         const podSelector = world.get('SecurityGroup', `${namespace}/${group}`)?.spec.podSelector;
         return podSelector ? [{ namespace, podSelector }] : [];

@@ -4,6 +4,7 @@ import type { LabelSelector } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { PolicyPeer } from '../../model/kubernetes/kubernetes.ts';
 import type { PolicyRule } from '../../model/kubernetes/network-policy-facts.ts';
+import { portsOfRule } from '../../model/policies/group-ports.ts';
 import type { World } from '../../store/store.ts';
 import type { PodNetwork } from '../pod-network.ts';
 import { isSubnetDefault, portText } from '../words.ts';
@@ -69,7 +70,8 @@ function changesOf(
   const [verb, side] = direction === 'ingress' ? ['accept', 'from'] : ['open', 'to'];
   if (kind !== 'NetworkPolicy') {
     const [old, next] = [before, after].map((world) => {
-      if (kind === 'SecurityGroup') return world.get(kind, key)?.spec[direction];
+      if (kind === 'SecurityGroup')
+        return world.get(kind, key)?.spec[direction]?.map((rule) => ({ ...rule, ports: portsOfRule(rule) }));
       const facts = world.get('ClusterNetworkPolicy', key);
       return [facts?.tier, facts?.priority, facts?.[direction]];
     });

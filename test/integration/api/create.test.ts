@@ -1318,6 +1318,8 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
       says: ['remove namespace'],
     },
     { title: 'an empty peer', spec: allows({ peers: [{}] }), says: ['is empty', 'write group'] },
+    { title: 'a port without a protocol', spec: allows({ ports: [{ port: 80 }] }) },
+    { title: 'an empty port', spec: allows({ ports: [{}] }), says: ['needs port or protocol'] },
     { title: 'an empty list of peers', spec: allows({ peers: [] }), says: ['spec.ingress[0].peers'] },
     {
       title: 'a port of ICMP',

@@ -71,6 +71,9 @@ reports:
     Stalled: "True NotAnnounceable: Subnet hidden has source NAT, so its pods would answer from another address. Write egress.snat: Disabled there, or list the clients in egress.snatExceptions."
     status:
       nodes: 1
+      nodeCounts:
+        ready: 0
+        total: 1
       sessions: 0/1
       announced: 0
       learnt: 0

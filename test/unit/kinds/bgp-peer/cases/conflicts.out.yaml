@@ -8,6 +8,9 @@ reports:
     Stalled: "True ASNConflict: Node n1 has AS number 65001 from BGPPeer incumbent, and a node has only one. Write localASN: 65001, or select other nodes."
     status:
       nodes: 2
+      nodeCounts:
+        ready: 1
+        total: 2
       sessions: 2/2
       announced: 0
       learnt: 0
@@ -23,6 +26,9 @@ reports:
     Stalled: "True RouterTaken: Node n1 has a session with 172.30.0.1 from BGPPeer incumbent. Remove this router and add the entries to that BGPPeer, or select other nodes."
     status:
       nodes: 1
+      nodeCounts:
+        ready: 0
+        total: 1
       sessions: 0/1
       announced: 0
       learnt: 0
@@ -37,6 +43,9 @@ reports:
     Ready: True Established
     status:
       nodes: 2
+      nodeCounts:
+        ready: 2
+        total: 2
       sessions: 2/2
       announced: 0
       learnt: 0

@@ -7,6 +7,9 @@ reports:
     Ready: "True SessionsDown: 3 of 6 sessions have a problem. Node n2, router eth2: The node has no NIC eth2."
     status:
       nodes: 3
+      nodeCounts:
+        ready: 1
+        total: 3
       sessions: 3/6
       announced: 0
       learnt: 3

@@ -7,6 +7,9 @@ reports:
     Ready: True Ready
     status:
       nodes: 1
+      nodeCounts:
+        ready: 1
+        total: 1
   FlowExport/misspelt:
     Accepted: True Accepted
     ResolvedRefs: "False RefNotFound: Vpc gren not found. The other Vpcs are exported. Create it, or correct spec.vpcs: kubectl get vpc"
@@ -15,6 +18,9 @@ reports:
     Stalled: "True RefNotFound: Vpc gren not found. The other Vpcs are exported. Create it, or correct spec.vpcs: kubectl get vpc"
     status:
       nodes: 1
+      nodeCounts:
+        ready: 1
+        total: 1
   FlowExport/red:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
@@ -22,6 +28,9 @@ reports:
     Ready: True Ready
     status:
       nodes: 1
+      nodeCounts:
+        ready: 1
+        total: 1
   FlowExport/nowhere:
     Accepted: True Accepted
     ResolvedRefs: "False RefNotFound: Vpcs blue, green not found. Nothing is exported. Create them, or correct spec.vpcs: kubectl get vpc"
@@ -30,3 +39,6 @@ reports:
     Stalled: "True RefNotFound: Vpcs blue, green not found. Nothing is exported. Create them, or correct spec.vpcs: kubectl get vpc"
     status:
       nodes: 0
+      nodeCounts:
+        ready: 0
+        total: 1

@@ -8,6 +8,9 @@ reports:
     Reconciling: "True NodesPending: 1 of 2 nodes export. Waiting for n2."
     status:
       nodes: 1
+      nodeCounts:
+        ready: 1
+        total: 2
   FlowExport/broken:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
@@ -16,6 +19,9 @@ reports:
     Stalled: "True NodesFailing: Node n1: It has one already."
     status:
       nodes: 0
+      nodeCounts:
+        ready: 0
+        total: 2
   FlowExport/nowhere:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
@@ -24,3 +30,6 @@ reports:
     Stalled: "True NodesFailing: No node matches spec.nodeSelector. Change the selector, or label nodes: kubectl get nodes --show-labels"
     status:
       nodes: 0
+      nodeCounts:
+        ready: 0
+        total: 0

@@ -8,3 +8,6 @@ reports:
     Stalled: "True Unsupported: OVN cannot sample what policies decide: the northbound database has schema 7.0.0, without the table Sample. Upgrade to OVN 24.09 or later, or remove content: PolicyDecisions to export traffic."
     status:
       nodes: 1
+      nodeCounts:
+        ready: 1
+        total: 1

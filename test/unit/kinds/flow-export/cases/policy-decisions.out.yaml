@@ -15,6 +15,9 @@ reports:
     Ready: "True Ready: Collectors get a number for each policy. To see their names: subnetes decisions"
     status:
       nodes: 1
+      nodeCounts:
+        ready: 1
+        total: 1
   FlowExport/second:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
@@ -22,6 +25,9 @@ reports:
     Ready: "True Shadowed: FlowExport first, which is older, gets what policies decide. There is one for the cluster: add your collectors there."
     status:
       nodes: 0
+      nodeCounts:
+        ready: 0
+        total: 0
   FlowExport/traffic:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
@@ -29,3 +35,6 @@ reports:
     Ready: True Ready
     status:
       nodes: 1
+      nodeCounts:
+        ready: 1
+        total: 1

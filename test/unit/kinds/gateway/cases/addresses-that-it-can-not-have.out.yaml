@@ -111,6 +111,9 @@ reports:
       nodes:
         - name: n1
           state: Standby
+      nodeCounts:
+        ready: 1
+        total: 1
       link: 870
   Gateway/wants-what-an-ip-has:
     Accepted: "False AddressTaken: Address 192.0.2.100 is held by ips.subnetes.io subnetes-system/gateway-has-it-v4 (gateway has-it). Choose another address, or release this one."
@@ -123,6 +126,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 2899
   Gateway/wants-a-reserved-address:
     Accepted: "False AddressTaken: Address 192.0.2.120 is held by ips.subnetes.io t/kept. Choose another address, or release this one."
@@ -135,6 +141,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 4049
   Gateway/younger:
     Accepted: "False AddressTaken: Address 192.0.2.130 is held by gateways.subnetes.io older. Choose another address, or release this one."
@@ -147,6 +156,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 1328
   Gateway/older: unresolved
   Gateway/wants-the-routers:
@@ -160,6 +172,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 2300
   Gateway/wants-an-excluded:
     Accepted: "False AddressExcluded: Address 192.0.2.50 is in spec.excludes of Subnet ext. Choose another one."
@@ -172,6 +187,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 3722
   Gateway/wants-one-from-elsewhere:
     Accepted: "False AddressOutOfRange: Address 198.51.100.1 is not in 192.0.2.0/24 or fd02::/64 of Subnet ext. Choose an address in this range, or another Subnet."
@@ -184,4 +202,7 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 2092

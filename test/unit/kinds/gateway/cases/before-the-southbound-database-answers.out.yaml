@@ -111,6 +111,9 @@ reports:
       nodes:
         - name: n1
           state: Active
+      nodeCounts:
+        ready: 1
+        total: 1
       link: 679
   Gateway/waits-for-its-addresses: unresolved
   Gateway/finds-no-address:
@@ -124,4 +127,7 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 1531

@@ -235,6 +235,9 @@ reports:
       nodes:
         - name: n1
           state: Active
+      nodeCounts:
+        ready: 1
+        total: 1
       link: 2105
   Gateway/unused:
     Accepted: True Accepted
@@ -249,6 +252,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 3774
   Gateway/serving:
     Accepted: True Accepted
@@ -265,4 +271,7 @@ reports:
       nodes:
         - name: n1
           state: Standby
+      nodeCounts:
+        ready: 1
+        total: 1
       link: 3526

@@ -147,4 +147,7 @@ reports:
       standby: 0
       subnets: 2
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 459

@@ -11,6 +11,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 2207
   Gateway/no-subnet:
     Accepted: True Accepted
@@ -23,6 +26,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 3991
   Gateway/not-external:
     Accepted: True Accepted
@@ -35,6 +41,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 2290
   Gateway/no-provider-network:
     Accepted: True Accepted
@@ -47,6 +56,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 197
   Gateway/of-a-vpc-that-goes:
     Accepted: True Accepted
@@ -59,6 +71,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 1409
   Gateway/on-a-subnet-that-goes:
     Accepted: True Accepted
@@ -71,6 +86,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 3616
   Gateway/same-inside-and-outside:
     Accepted: "False Overlap: 192.0.2.0/24 of Subnet ext (external.subnet) overlaps 192.0.2.128/25 of subnets.subnetes.io same-as-outside, which was accepted first. Create the Gateway on another External Subnet, or delete same-as-outside."
@@ -83,4 +101,7 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 2148

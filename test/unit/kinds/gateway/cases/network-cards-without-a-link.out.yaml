@@ -307,6 +307,9 @@ reports:
         - name: n1
           state: Down
           reason: ProviderNetwork physnet is LinkDown.
+      nodeCounts:
+        ready: 2
+        total: 3
       link: 2754
   Gateway/nobody-took-over-yet:
     Accepted: True Accepted
@@ -325,6 +328,9 @@ reports:
         - name: n1
           state: Down
           reason: ProviderNetwork physnet is LinkDown.
+      nodeCounts:
+        ready: 1
+        total: 2
       link: 3853
   Gateway/stands-elsewhere:
     Accepted: True Accepted
@@ -343,6 +349,9 @@ reports:
         - name: n1
           state: Down
           reason: ProviderNetwork physnet is LinkDown.
+      nodeCounts:
+        ready: 1
+        total: 2
       link: 1917
   Gateway/nobody-can:
     Accepted: True Accepted
@@ -359,4 +368,7 @@ reports:
         - name: n1
           state: Down
           reason: ProviderNetwork physnet is LinkDown.
+      nodeCounts:
+        ready: 0
+        total: 1
       link: 3845

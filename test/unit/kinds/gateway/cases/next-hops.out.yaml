@@ -344,6 +344,9 @@ reports:
       nodes:
         - name: n1
           state: Active
+      nodeCounts:
+        ready: 1
+        total: 1
       link: 1716
   Gateway/none:
     Accepted: True Accepted
@@ -361,6 +364,9 @@ reports:
       nodes:
         - name: n1
           state: Active
+      nodeCounts:
+        ready: 1
+        total: 1
       link: 1035
   Gateway/unwatched:
     Accepted: True Accepted
@@ -377,6 +383,9 @@ reports:
       nodes:
         - name: n1
           state: Active
+      nodeCounts:
+        ready: 1
+        total: 1
       link: 2017
   Gateway/strange:
     Accepted: "False AddressOutOfRange: external.nextHops: 198.51.100.1 is not in 192.0.2.0/24 and fd02::/64 of Subnet ext. Use a router in that range."
@@ -389,4 +398,7 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 435

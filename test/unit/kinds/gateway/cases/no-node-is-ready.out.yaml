@@ -89,4 +89,7 @@ reports:
           state: Active
         - name: n1
           state: Standby
+      nodeCounts:
+        ready: 2
+        total: 2
       link: 3338

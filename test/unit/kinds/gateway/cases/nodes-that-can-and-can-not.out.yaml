@@ -874,6 +874,9 @@ reports:
         - name: without-uplink
           state: Down
           reason: ProviderNetwork physnet is not on this node.
+      nodeCounts:
+        ready: 1
+        total: 6
       link: 3829
   Gateway/selects-nobody:
     Accepted: True Accepted
@@ -888,6 +891,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 2497
   Gateway/denied:
     Accepted: True Accepted
@@ -905,6 +911,9 @@ reports:
         - name: denied
           state: Down
           reason: "Its NodeNetwork says gateway: Denied."
+      nodeCounts:
+        ready: 0
+        total: 1
       link: 726
   Gateway/dead:
     Accepted: True Accepted
@@ -922,6 +931,9 @@ reports:
         - name: dead
           state: Down
           reason: The Node is not ready.
+      nodeCounts:
+        ready: 0
+        total: 1
       link: 2211
   Gateway/without-uplink:
     Accepted: True Accepted
@@ -942,6 +954,9 @@ reports:
         - name: without-uplink
           state: Down
           reason: ProviderNetwork physnet is not on this node.
+      nodeCounts:
+        ready: 0
+        total: 2
       link: 652
   Gateway/without-agent:
     Accepted: True Accepted
@@ -959,6 +974,9 @@ reports:
         - name: without-agent
           state: Down
           reason: "It has no NodeNetwork: the Subnetes agent has not run there."
+      nodeCounts:
+        ready: 0
+        total: 1
       link: 2518
   Gateway/nobody-has-claimed-it:
     Accepted: True Accepted
@@ -990,6 +1008,9 @@ reports:
         - name: without-uplink
           state: Down
           reason: ProviderNetwork physnet is not on this node.
+      nodeCounts:
+        ready: 1
+        total: 6
       link: 1958
   Gateway/claimed-by-the-dead:
     Accepted: True Accepted
@@ -1021,6 +1042,9 @@ reports:
         - name: without-uplink
           state: Down
           reason: ProviderNetwork physnet is not on this node.
+      nodeCounts:
+        ready: 1
+        total: 6
       link: 1907
   Gateway/claimed-by-one-that-leaves:
     Accepted: True Accepted
@@ -1051,4 +1075,7 @@ reports:
         - name: without-uplink
           state: Down
           reason: ProviderNetwork physnet is not on this node.
+      nodeCounts:
+        ready: 2
+        total: 6
       link: 3365

@@ -125,6 +125,9 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 459
   Gateway/watchful:
     Accepted: "False NotOnRoutedNetwork: Subnet outside is routed, so the node chooses the routers. Remove external.bfd. A BGPPeer has learn and bfd."
@@ -137,4 +140,7 @@ reports:
       standby: 0
       subnets: 0
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       link: 2970

@@ -117,4 +117,7 @@ reports:
           state: Active
         - name: n2
           state: Standby
+      nodeCounts:
+        ready: 2
+        total: 2
       link: 1568

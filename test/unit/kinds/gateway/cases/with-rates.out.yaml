@@ -98,4 +98,7 @@ reports:
       nodes:
         - name: n1
           state: Standby
+      nodeCounts:
+        ready: 1
+        total: 1
       link: 1568

@@ -120,4 +120,7 @@ reports:
       nodes:
         - name: n1
           state: Active
+      nodeCounts:
+        ready: 1
+        total: 1
       link: 1568

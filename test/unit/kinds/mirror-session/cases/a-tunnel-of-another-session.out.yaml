@@ -14,6 +14,9 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 0
+        total: 2
       sink: gre 192.0.2.200 key 7
       mechanism: OpenVSwitch
   MirrorSession/t/b:
@@ -28,6 +31,9 @@ reports:
       pods: 0
       nodes: []
       nodeCount: 0
+      nodeCounts:
+        ready: 0
+        total: 0
       sink: gre 192.0.2.200 key 7
   MirrorSession/t/c:
     Accepted: True Accepted
@@ -43,6 +49,9 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 0
+        total: 2
       sink: gre 192.0.2.200 key 8
       mechanism: OpenVSwitch
   MirrorSession/t/d:
@@ -59,6 +68,9 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 0
+        total: 2
       sink: erspan 192.0.2.200 index 8
       mechanism: OpenVSwitch
   MirrorSession/t/e:
@@ -73,4 +85,7 @@ reports:
       pods: 0
       nodes: []
       nodeCount: 0
+      nodeCounts:
+        ready: 0
+        total: 0
       sink: erspan 192.0.2.200 index 8

@@ -12,6 +12,9 @@ reports:
       pods: 0
       nodes: []
       nodeCount: 0
+      nodeCounts:
+        ready: 0
+        total: 0
       sink: mirror0 on the nodes
   MirrorSession/t/first:
     Accepted: True Accepted
@@ -27,6 +30,9 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 0
+        total: 2
       sink: mirror0 on the nodes
       mechanism: OpenVSwitch
   MirrorSession/t/over:
@@ -40,6 +46,9 @@ reports:
       pods: 0
       nodes: []
       nodeCount: 0
+      nodeCounts:
+        ready: 0
+        total: 0
       sink: mirror1 on the nodes
   MirrorSession/t/free:
     Accepted: True Accepted
@@ -55,5 +64,8 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 0
+        total: 2
       sink: mirror1 on the nodes
       mechanism: OpenVSwitch

@@ -14,5 +14,8 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 1
+        total: 2
       sink: mirror0 on the nodes
       mechanism: OpenVSwitch

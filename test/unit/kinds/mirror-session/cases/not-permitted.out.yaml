@@ -12,6 +12,9 @@ reports:
       pods: 0
       nodes: []
       nodeCount: 0
+      nodeCounts:
+        ready: 0
+        total: 0
       sink: mirror0 on the nodes
   MirrorSession/t/gre:
     Accepted: True Accepted
@@ -25,6 +28,9 @@ reports:
       pods: 0
       nodes: []
       nodeCount: 0
+      nodeCounts:
+        ready: 0
+        total: 0
       sink: gre 192.0.2.200 key 0
   MirrorSession/t/erspan:
     Accepted: True Accepted
@@ -38,6 +44,9 @@ reports:
       pods: 0
       nodes: []
       nodeCount: 0
+      nodeCounts:
+        ready: 0
+        total: 0
       sink: erspan fd02::200 index 1
   MirrorSession/t/pod:
     Accepted: True Accepted
@@ -53,6 +62,9 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 0
+        total: 2
       sink: pod s
       mechanism: OpenVSwitch
       relay:

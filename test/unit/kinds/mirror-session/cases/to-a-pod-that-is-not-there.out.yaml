@@ -12,4 +12,7 @@ reports:
       pods: 0
       nodes: []
       nodeCount: 0
+      nodeCounts:
+        ready: 0
+        total: 0
       sink: pod z

@@ -13,6 +13,9 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 2
+        total: 2
       sink: pod s
       mechanism: OpenVSwitch
       relay:

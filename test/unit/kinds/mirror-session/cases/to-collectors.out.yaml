@@ -13,6 +13,9 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 2
+        total: 2
       sink: gre 192.0.2.200 key 7
       mechanism: OpenVSwitch
   MirrorSession/t/erspan:
@@ -28,5 +31,8 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 2
+        total: 2
       sink: erspan fd02::200 index 3
       mechanism: OpenVSwitch

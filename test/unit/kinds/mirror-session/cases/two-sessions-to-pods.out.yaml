@@ -14,6 +14,9 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 0
+        total: 2
       sink: pod s
       mechanism: OpenVSwitch
       relay:
@@ -34,6 +37,9 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 0
+        total: 2
       sink: pod s
       mechanism: OpenVSwitch
       relay:

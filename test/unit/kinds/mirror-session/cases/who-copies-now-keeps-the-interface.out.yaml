@@ -12,6 +12,9 @@ reports:
       pods: 0
       nodes: []
       nodeCount: 0
+      nodeCounts:
+        ready: 0
+        total: 0
       sink: mirror0 on the nodes
   MirrorSession/t/younger:
     Accepted: True Accepted
@@ -27,5 +30,8 @@ reports:
         - n1
         - n2
       nodeCount: 2
+      nodeCounts:
+        ready: 0
+        total: 2
       sink: mirror0 on the nodes
       mechanism: OpenVSwitch

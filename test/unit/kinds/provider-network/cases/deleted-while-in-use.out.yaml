@@ -10,4 +10,7 @@ reports:
       nodes:
         total: 1
         ready: 1
+      nodeCounts:
+        total: 1
+        ready: 1
       failing: []

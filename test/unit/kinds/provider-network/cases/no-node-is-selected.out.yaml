@@ -10,4 +10,7 @@ reports:
       nodes:
         total: 0
         ready: 0
+      nodeCounts:
+        total: 0
+        ready: 0
       failing: []

@@ -10,6 +10,9 @@ reports:
       nodes:
         total: 7
         ready: 2
+      nodeCounts:
+        total: 7
+        ready: 2
       failing:
         - node: on-its-way
         - node: rolled-back

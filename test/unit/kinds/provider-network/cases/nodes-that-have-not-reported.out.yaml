@@ -10,6 +10,9 @@ reports:
       nodes:
         total: 2
         ready: 0
+      nodeCounts:
+        total: 2
+        ready: 0
       failing:
         - node: n1
         - node: n2

@@ -10,6 +10,9 @@ reports:
       nodes:
         total: 3
         ready: 1
+      nodeCounts:
+        total: 3
+        ready: 1
       failing:
         - node: n1
           reason: InterfaceInUse
@@ -23,6 +26,9 @@ reports:
       nodes:
         total: 1
         ready: 1
+      nodeCounts:
+        total: 1
+        ready: 1
       failing: []
   ProviderNetwork/c-older:
     Accepted: True Accepted
@@ -32,6 +38,9 @@ reports:
     Reconciling: "True NodesPending: 1 of 1 nodes has not reported yet: n2. Check that the Subnetes agents run there."
     status:
       nodes:
+        total: 1
+        ready: 0
+      nodeCounts:
         total: 1
         ready: 0
       failing:
@@ -46,6 +55,9 @@ reports:
       nodes:
         total: 2
         ready: 0
+      nodeCounts:
+        total: 2
+        ready: 0
       failing:
         - node: n2
         - node: n3
@@ -57,6 +69,9 @@ reports:
     Ready: True Ready
     status:
       nodes:
+        total: 1
+        ready: 1
+      nodeCounts:
         total: 1
         ready: 1
       failing: []

@@ -8,6 +8,9 @@ reports:
     status:
       nodes:
         - n1
+      nodeCounts:
+        ready: 1
+        total: 1
       link: Encrypted
       offer:
         cluster: east
@@ -39,6 +42,9 @@ reports:
     status:
       nodes:
         - n1
+      nodeCounts:
+        ready: 1
+        total: 1
       link: Clear
       offer:
         cluster: east
@@ -61,6 +67,9 @@ reports:
     status:
       nodes:
         - n1
+      nodeCounts:
+        ready: 1
+        total: 1
       offer:
         cluster: east
         nodes:
@@ -81,6 +90,9 @@ reports:
     Stalled: "True NoEligibleNode: spec.placement.nodeSelector of RemoteCluster far selects no node. Label a node, or change the selector."
     status:
       nodes: []
+      nodeCounts:
+        ready: 0
+        total: 0
       offer:
         cluster: east
         nodes: []
