@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { groupOf, nameOf, placed, podsOf, sourceKind, templateOf } from '../manifests/complete.ts';
+import { controllerLabels, groupOf, nameOf, placed, podsOf, sourceKind, templateOf } from '../manifests/complete.ts';
 import { type ManifestObject, readManifest } from '../manifests/documents.ts';
 import { decodedClientSide } from '../manifests/server/decode.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
@@ -62,7 +62,10 @@ export const examplePod = (namespace: string, name: string, labels: Workload['la
 
 /** The pod in which KubeVirt runs a virtual machine. Its owner ties it to the machine's IP objects. */
 export function machinePod(namespace: string, machine: string, labels: Workload['labels']): ManifestObject {
-  const pod = examplePod(namespace, `${machine}.virtualmachine`, labels);
+  const pod = examplePod(namespace, `${machine}.virtualmachine`, {
+    ...labels,
+    ...controllerLabels('VirtualMachine', machine),
+  });
   const owner = {
     apiVersion: 'kubevirt.io/v1',
     kind: 'VirtualMachineInstance',
@@ -95,8 +98,9 @@ function standInFor(workload: ManifestObject, { metadata, spec }: PodTemplate): 
   const { name } = workload.metadata;
   const [namespace, labels] = [namespaceOf(workload), metadata?.labels ?? {}];
   if (sourceKind(workload) === 'VirtualMachine') return machinePod(namespace, name, labels);
+  const allLabels = { ...labels, ...controllerLabels(workload.kind, name) };
   // Rules and Services may name the ports of its containers.
-  return { ...examplePod(namespace, `${name}.${workload.kind.toLowerCase()}`, labels), ...(spec && { spec }) };
+  return { ...examplePod(namespace, `${name}.${workload.kind.toLowerCase()}`, allLabels), ...(spec && { spec }) };
 }
 
 /** The workloads of each namespace, apart from those that use the node's network. */

@@ -83,7 +83,7 @@ export function podsOf(workload: ManifestObject): readonly ManifestObject[] {
     metadata: {
       name: `${metadata.name}-${start + index}`,
       namespace: metadata.namespace ?? 'default',
-      ...(template.metadata?.labels === undefined ? {} : { labels: template.metadata.labels }),
+      labels: { ...template.metadata?.labels, ...controllerLabels(kind, metadata.name, start + index) },
       ...(kind === 'StatefulSet'
         ? {
             ownerReferences: [
@@ -94,6 +94,25 @@ export function podsOf(workload: ManifestObject): readonly ManifestObject[] {
     },
     ...(template.spec === undefined ? {} : { spec: template.spec }),
   }));
+}
+
+/** The labels that the controller of a workload adds to those of the template, apart from hashes and uids. */
+export function controllerLabels(kind: string, name: string, ordinal = 0): Readonly<Record<string, string>> {
+  switch (kind) {
+    case 'StatefulSet':
+      return {
+        'statefulset.kubernetes.io/pod-name': `${name}-${ordinal}`,
+        'apps.kubernetes.io/pod-index': `${ordinal}`,
+      };
+    case 'Job':
+      return { 'job-name': name, 'batch.kubernetes.io/job-name': name };
+    case 'CronJob':
+      return controllerLabels('Job', `${name}-${ordinal}`);
+    case 'VirtualMachine':
+      return { 'kubevirt.io': 'virt-launcher', 'vm.kubevirt.io/name': name };
+    default:
+      return {};
+  }
 }
 
 interface Template {

@@ -3,7 +3,7 @@
  * src/northbound/priorities.ts. It asks selectors and not sets, so it also judges pods that no longer exist.
  */
 
-import type { SecurityGroupRule } from '../api/index.ts';
+import type { LabelSelector, SecurityGroupRule } from '../api/index.ts';
 import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { type Inputs, keyOf } from '../model/facts.ts';
 import type { Flow } from '../model/flows/flow.ts';
@@ -38,7 +38,9 @@ export interface PartyPod {
   readonly namespace: string;
   readonly labels: Labels;
   /** Absent: not known. */
-  readonly ports?: readonly ContainerPort[];
+  readonly ports?: readonly ContainerPort[] | undefined;
+  /** Only the name of its Namespace is known, and not the other labels. */
+  readonly hasUnknownNamespace?: boolean;
   /** The interface with the address, and the labels of its IP. */
   readonly interface?: string | undefined;
   readonly ipLabels?: Labels | undefined;
@@ -181,10 +183,12 @@ class Question {
 
   #ofTier(tier: ClusterPolicyTier): Decided | undefined {
     for (const policy of this.#among?.ofCluster ?? this.#world.derive(clusterPoliciesInOrder, '')) {
-      if (policy.tier !== tier || !policy.subject || !this.#isMember(policy.subject, this.#own)) continue;
+      if (policy.tier !== tier || !policy.subject) continue;
+      const isSubject = this.#isMember(policy.subject, this.#own);
+      if (isSubject === false) continue;
       for (const { action, peers, ports } of policy[this.#direction].flatMap((rule) => inForce(rule) ?? [])) {
         const isPeer = anyOrAll(peers, (peer) => this.#isClusterPeer(peer, action === 'Deny'));
-        if (!this.#matches(action, isPeer, ports)) continue;
+        if (!this.#matches(action, isPeer && isSubject, ports)) continue;
         if (action === 'Pass') return undefined;
         return { isAllowed: action === 'Accept', policies: [`ClusterNetworkPolicy ${policy.meta.name}`], byRule: true };
       }
@@ -299,6 +303,8 @@ class Question {
   #isMember({ namespace, namespaceSelector, podSelector }: PodSetFacts, { pod, isHidden }: Party): Maybe {
     // A hidden pod is never in the namespace of the one that the reader knows.
     if (!pod) return isHidden && namespace === undefined ? undefined : false;
+    if (pod.hasUnknownNamespace && namespace === undefined && namespaceSelector)
+      return selects(podSelector, pod.labels) && selectsByName(namespaceSelector, pod.namespace);
     const labels = { ...this.#world.get('Namespace', pod.namespace)?.labels, [namespaceLabel]: pod.namespace };
     const isThere = namespace === undefined ? selects(namespaceSelector, labels) : namespace === pod.namespace;
     return isThere && selects(podSelector, pod.labels);
@@ -316,3 +322,15 @@ class Question {
 
 /** The label that the API server gives each namespace. */
 export const namespaceLabel = 'kubernetes.io/metadata.name';
+
+/** Whether a selector selects a namespace; `undefined` if that depends on other labels than its name. */
+export function selectsByName(
+  { matchLabels = {}, matchExpressions = [] }: LabelSelector,
+  name: string,
+): boolean | undefined {
+  const ofName = matchExpressions.filter(({ key }) => key === namespaceLabel);
+  if ((matchLabels[namespaceLabel] ?? name) !== name) return false;
+  if (!selects({ matchExpressions: ofName }, { [namespaceLabel]: name })) return false;
+  const keys = [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)];
+  return keys.every((key) => key === namespaceLabel) ? true : undefined;
+}

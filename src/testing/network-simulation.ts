@@ -16,7 +16,7 @@ import { simulateHealthy } from './healthy-cluster.ts';
 import { detourBetween } from './other-paths.ts';
 import { samplesOf, trafficText } from './port-samples.ts';
 import { whyOtherSource } from './source-addresses.ts';
-import { blocked, Undecidable, undecidable, verdictOn } from './verdicts.ts';
+import { blocked, checkAttachments, Undecidable, undecidable, verdictOn } from './verdicts.ts';
 
 /** The test methods `assertReaches`, `assertBlocked` and `connection` accept these options as their last argument. */
 export interface ConnectionOptions {
@@ -107,7 +107,7 @@ export class NetworkSimulation {
       );
     for (const { client, server, traffic } of attempts) {
       if (typeof client === 'string' || typeof server === 'string') continue;
-      const detour = detourBetween(this.#simulation, client, server, traffic);
+      const detour = detourBetween(this.#model, this.#simulation, client, server, traffic);
       if (detour)
         undecidable(
           `pod ${client.key} can leave its Vpc, and may come back through ${detour} on ${trafficText(traffic)}. To test only the pod's own address, use connection()`,
@@ -222,6 +222,8 @@ export class NetworkSimulation {
         return source && target ? verdictOn(this.#model, this.#simulation, source, target, traffic) : [];
       });
     if (verdicts.length > 0) return verdicts;
+    const anyEnd = (member: Member): End => endIn(member, 'ipv4') ?? endIn(member, 'ipv6')!;
+    checkAttachments(this.#simulation, anyEnd(client), anyEnd(server));
     const ends = [client, server].map((each) => (typeof each === 'string' ? each : `Subnet ${each.subnet}`));
     return [blocked(`${ends.join(' and ')} do not share ${only ?? 'an address family'}`)];
   }

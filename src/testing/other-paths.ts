@@ -1,15 +1,18 @@
 /** Paths between two ends that the simulation does not follow. Each function names one that may be open although the direct path is closed. */
 
 import { defaultName } from '../api/group.ts';
+import type { AppModel } from '../checks/app-model.ts';
 import type { End, PlacedPod, Traffic } from '../checks/routes.ts';
 import type { ServiceSpec } from '../manifests/server/service.ts';
 import { isPhysical } from '../model/addressing/physical.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import { keyOf } from '../model/meta.ts';
 import { entriesFor, entriesOf, requestedServices, selectorFields } from '../model/service-entries.ts';
+import { isInRanges } from '../net/cidr.ts';
 import { tenantSourceRanges } from '../net/internal-ranges.ts';
+import { privateRanges } from '../net/private-ranges.ts';
 import { addressIn, mentionsIn } from '../preview/plan/reach-probes.ts';
-import { partyPodOf, policyVerdict } from '../preview/policy-verdict.ts';
+import { policyVerdict } from '../preview/policy-verdict.ts';
 import { cloudUseOf } from '../preview/private-cloud.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { hasNodePorts } from '../topology/addressing/join-network.ts';
@@ -17,6 +20,8 @@ import { attachmentsFor } from '../topology/attachments/attachments.ts';
 import { peersOf } from '../topology/peerings/peerings.ts';
 import { hasPlatformAccess } from '../topology/platform-access/ranges.ts';
 import { listedServices } from '../topology/services/listed-services.ts';
+import { endpointsOfService } from '../topology/services/services.ts';
+import { knownPod } from './unknown-facts.ts';
 
 const specOf = ({ objects }: Simulation, key: string): ServiceSpec => objects.get(`Service/${key}`)?.spec ?? {};
 
@@ -75,10 +80,40 @@ function forwardedServices(simulation: Simulation, client: PlacedPod, server: Pl
   ];
 }
 
+/** The usual ports of an API server. It is assumed to use 443 only at a private address. */
+export const apiServerPorts = { anywhere: 6443, atPrivateAddress: 443 } as const;
+
+/** Whether a Service without a selector may have an endpoint. The App's EndpointSlices decide, if it has any. */
+function hasWrittenEndpoint(
+  simulation: Simulation,
+  key: string,
+  { address, pod }: End,
+  { protocol, port }: Traffic,
+): boolean {
+  const endpoints = simulation.world.derive(endpointsOfService, key);
+  if (endpoints.length > 0 || pod)
+    return endpoints.some(
+      (endpoint) =>
+        endpoint.address === address && endpoint.ports.some((each) => each.protocol === protocol && each.port === port),
+    );
+  if (key === 'default/kubernetes')
+    return (
+      protocol === 'TCP' &&
+      (port === apiServerPorts.anywhere ||
+        (port === apiServerPorts.atPrivateAddress && isInRanges(privateRanges, address)))
+    );
+  const { selector, ports = [] } = specOf(simulation, key);
+  return !selector && ports.some((each) => (each.protocol ?? 'TCP') === protocol);
+}
+
 /** A Service or host port that leads to the server. The server's policies do not settle the question, because they may see the client under another address. */
-export function serviceBetween(simulation: Simulation, from: End, { pod }: End, traffic: Traffic): string | undefined {
-  if (!pod) return undefined;
+export function serviceBetween(simulation: Simulation, from: End, to: End, traffic: Traffic): string | undefined {
   const { world } = simulation;
+  const listed = from.pod ? listedServices(world, from.pod.vpc).map(keyOf) : [];
+  const written = listed.find((key) => hasWrittenEndpoint(simulation, key, to, traffic));
+  if (written) return `Service/${written}`;
+  const { pod } = to;
+  if (!pod) return undefined;
   const keys = from.pod ? forwardedServices(simulation, from.pod, pod) : publicServices(simulation, pod.vpc);
   const found = keys.find((key) => hasBackend(simulation, key, pod) && hasTargetPort(simulation, key, pod, traffic));
   if (found) return `Service/${found}`;
@@ -130,30 +165,50 @@ export function attachmentBetween({ world }: Simulation, from: End, to: End): st
   return undefined;
 }
 
+/** Whether a pod leaves through a Gateway with its own address, so that routers outside must have a route to it. */
+function isRoutedOutside({ world }: Simulation, { egressPaths, subnet }: PlacedPod): boolean {
+  const { snatExceptions = [] } = world.get('Subnet', subnet)!.spec.egress;
+  return egressPaths
+    .flatMap(({ gateways }) => gateways)
+    .filter(({ name, carries }) => carries && !world.get('Gateway', name)?.spec.external.nodeAddress)
+    .some(({ sources }) => sources.length === 0 || snatExceptions.length > 0);
+}
+
+/** How hosts outside may reach a pod, whatever its policies say. */
+function publicEntry(simulation: Simulation, server: PlacedPod, traffic: Traffic): string | undefined {
+  if (server.floating.length + cloudUseOf(simulation.world, server.key).floating.length > 0)
+    return `the floating address of pod ${server.key}`;
+  return serviceBetween(simulation, { address: '' }, { address: '', pod: server }, traffic);
+}
+
 /** A public address of the server, which a client that can leave its Vpc may use like a host outside. */
 export function detourBetween(
+  model: AppModel,
   simulation: Simulation,
   client: PlacedPod,
   server: PlacedPod,
   traffic: Traffic,
 ): string | undefined {
   const { world } = simulation;
-  if (client.egressPaths.every(({ through }) => through === 'nothing')) return undefined;
-  const [floating] = [...server.floating, ...cloudUseOf(world, server.key).floating];
-  const service =
-    floating === undefined
-      ? serviceBetween(simulation, { address: '' }, { address: '', pod: server }, traffic)
-      : undefined;
-  if (floating === undefined && service === undefined) return undefined;
+  const reachesNodes = world.derive(hasNodePorts, client.vpc) && client.vpc !== server.vpc;
+  if (!reachesNodes && client.egressPaths.every(({ through }) => through === 'nothing')) return undefined;
+  const isRouted = client.vpc !== server.vpc && isRoutedOutside(simulation, server);
+  const entry = publicEntry(simulation, server, traffic) ?? (isRouted ? 'a router outside the cluster' : undefined);
+  if (entry === undefined) return undefined;
   // The server sees such a client under an address that belongs to no pod.
-  const to = { address: '', pod: partyPodOf(world, world.get('Pod', server.key)!) };
+  const to = { address: '', pod: knownPod(model, simulation, server) };
   const blocks = [
     ...['0.0.0.0/0', ...Object.values(tenantSourceRanges)].map((cidr) => ({ cidr })),
     ...mentionsIn(world, to.pod, 'ingress').flatMap((rule) => rule.blocks),
   ];
-  const admits = (address: string): boolean =>
-    policyVerdict(world, 'ingress', { from: { address }, to, protocol: traffic.protocol, port: traffic.port })
-      .isAllowed;
-  if (!blocks.flatMap((block) => addressIn(block) ?? []).some(admits)) return undefined;
-  return service ?? `the floating address of pod ${server.key}`;
+  const mayAdmit = (address: string): boolean => {
+    const { isAllowed, isUnsure } = policyVerdict(world, 'ingress', {
+      from: { address },
+      to,
+      protocol: traffic.protocol,
+      port: traffic.port,
+    });
+    return isAllowed || isUnsure;
+  };
+  return blocks.flatMap((block) => addressIn(block) ?? []).some(mayAdmit) ? entry : undefined;
 }

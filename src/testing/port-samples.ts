@@ -4,13 +4,14 @@ import type { Traffic } from '../checks/routes.ts';
 import type { Port } from '../patterns/port.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { closedUdpPorts } from '../topology/egress/open-destinations.ts';
+import { apiServerPorts } from './other-paths.ts';
 
 /** The fields in which policies, Subnets, Services and containers write a port. */
 const portFields = ['port', 'endPort', 'targetPort', 'containerPort', 'number', 'start', 'end'];
 
 /**
  * An answer can only change at a port that an object names, or at the next one.
- * @param namespaces those of the two ends. The objects of other namespaces do not decide.
+ * @param namespaces those of the two ends. Of other namespaces, only the endpoints of Services decide.
  */
 export function samplesOf(
   { objects }: Simulation,
@@ -20,10 +21,18 @@ export function samplesOf(
   if (spec && spec.endPort === undefined && (spec.port !== undefined || spec.protocol === 'ICMP')) return [spec];
   const [first, last] = [spec?.port ?? 1, spec?.endPort ?? 65_535];
   const named = [...objects.values()]
-    .filter(({ metadata: { namespace } }) => namespace === undefined || namespaces.has(namespace))
-    .flatMap((object) => valuesAt(object.spec, portFields))
+    .filter(
+      ({ kind, metadata: { namespace } }) =>
+        kind === 'EndpointSlice' || namespace === undefined || namespaces.has(namespace),
+    )
+    .flatMap((object) => valuesAt(object.spec ?? object, portFields))
     .filter((value) => typeof value === 'number');
-  const ports = [...new Set([first, ...[...named, ...closedUdpPorts].flatMap((port) => [port, port + 1])])]
+  const ports = [
+    ...new Set([
+      first,
+      ...[...named, ...closedUdpPorts, ...Object.values(apiServerPorts)].flatMap((port) => [port, port + 1]),
+    ]),
+  ]
     .filter((port) => first <= port && port <= last)
     .sort((a, b) => a - b);
   const protocols = spec ? [spec.protocol] : (['TCP', 'UDP', 'SCTP'] as const);

@@ -18,6 +18,7 @@ import { isRoutedForPlatform } from '../topology/platform-access/reach.ts';
 import { holds } from '../topology/services/pool-selection.ts';
 import { podOfUnknownAddress } from './chosen-addresses.ts';
 import { attachmentBetween, serviceBetween, unfollowedFloatingAddress } from './other-paths.ts';
+import { doubtsBetween } from './unknown-facts.ts';
 
 export interface Verdict {
   readonly allowed: boolean;
@@ -47,21 +48,34 @@ export function verdictOn(model: AppModel, simulation: Simulation, from: End, to
   const direct = directVerdict(model, simulation, from, to, traffic);
   if (direct.allowed) return direct;
   const service = serviceBetween(simulation, from, to, traffic);
-  if (service) undecidable(`${service} may lead to the pod, and the simulation does not follow Services`);
-  const attachment = attachmentBetween(simulation, from, to);
-  if (attachment) undecidable(`${attachment} may carry it, and the simulation follows only eth0`);
+  if (service)
+    undecidable(`${service} may lead to the ${to.pod ? 'pod' : 'host'}, and the simulation does not follow Services`);
+  checkAttachments(simulation, from, to);
   const isOnlyUnrouted = (): boolean =>
     obstaclesBetween(simulation, from, to, traffic).every(
-      ({ at, isUnsure }) => at === 'route' || at === 'subnet' || isUnsure,
+      ({ at, isUnsure }) =>
+        at === 'route' ||
+        at === 'subnet' ||
+        isUnsure ||
+        doubtsBetween(model, simulation, from, to, traffic).some((doubt) => doubt.at === at),
     );
   if (from.pod?.vpc === defaultName && to.pod && hasAssumedClass(model, simulation, to.pod.vpc) && isOnlyUnrouted())
     undecidable("the VpcClass of the server's network may have platformAccess. Describe it with existingManifests");
   return direct;
 }
 
+/** Throws if an additional interface may connect two ends. */
+export function checkAttachments(simulation: Simulation, from: End, to: End): void {
+  const attachment = attachmentBetween(simulation, from, to);
+  if (attachment) undecidable(`${attachment} may carry it, and the simulation follows only eth0`);
+}
+
 /** The verdict on the path between the two addresses themselves. */
 function directVerdict(model: AppModel, simulation: Simulation, from: End, to: End, traffic: Traffic): Verdict {
-  const obstacles = obstaclesBetween(simulation, from, to, traffic);
+  const doubts = doubtsBetween(model, simulation, from, to, traffic);
+  const obstacles = obstaclesBetween(simulation, from, to, traffic).filter(({ at }) =>
+    doubts.every((doubt) => doubt.at !== at),
+  );
   const certain = obstacles.filter(({ isUnsure }) => !isUnsure);
   const hasRoute = obstacles.every(({ at }) => at !== 'route');
   const unfixed = hasRoute ? podOfUnknownAddress(model, simulation, from, to, traffic) : undefined;
@@ -78,6 +92,7 @@ function directVerdict(model: AppModel, simulation: Simulation, from: End, to: E
     if (!from.pod || !to.pod) checkFloatingAddresses(model, simulation, (from.pod ?? to.pod)!);
     return route;
   }
+  if (doubts[0]) undecidable(doubts[0].cause);
   if (obstacles[0])
     undecidable(`a rule depends on what only the cluster knows, such as a domain name: ${obstacles[0].cause}`);
   return { allowed: true, reason: `${route.reason}, and ${allowingPolicies(simulation, from, to, traffic)}` };

@@ -1,0 +1,73 @@
+/** Rules that ask for what an App does not say: the port names of a pod without a workload, and the labels of a Namespace that others create. */
+import type { AppModel } from '../checks/app-model.ts';
+import type { End, PlacedPod, Traffic } from '../checks/routes.ts';
+import type { Obstacle } from '../flows/traffic/obstacles.ts';
+import { selects } from '../model/kubernetes/selector.ts';
+import { keyOf } from '../model/meta.ts';
+import { type Party, type PartyPod, partyPodOf, policyVerdict, selectsByName } from '../preview/policy-verdict.ts';
+import type { Simulation } from '../preview/simulation.ts';
+import { clientEntries } from '../topology/platform-access/clients.ts';
+import { isRoutedForPlatform } from '../topology/platform-access/reach.ts';
+
+/** A pod as policies see it, without the facts that the simulation has made up. */
+export function knownPod({ objects, workloads }: AppModel, { world }: Simulation, { key }: PlacedPod): PartyPod {
+  const pod = partyPodOf(world, world.get('Pod', key)!);
+  const { namespace } = pod;
+  const workload = workloads
+    .get(namespace)
+    ?.find(({ pods }) => pods.some(({ metadata }) => keyOf({ ...metadata, namespace }) === key));
+  return {
+    ...pod,
+    ports: workload && workload.object.kind !== 'VirtualMachine' ? pod.ports : undefined,
+    hasUnknownNamespace: !objects.some(
+      ({ object }) => object.kind === 'Namespace' && object.metadata.name === namespace,
+    ),
+  };
+}
+
+/** The steps of a connection at which the cluster may decide otherwise than the simulation. */
+export function doubtsBetween(
+  model: AppModel,
+  simulation: Simulation,
+  from: End,
+  to: End,
+  { protocol, port }: Traffic,
+): readonly Obstacle[] {
+  const { world } = simulation;
+  const partyOf = ({ address, pod }: End): Party => ({
+    address,
+    ...(pod && { pod: knownPod(model, simulation, pod) }),
+  });
+  const [client, server] = [partyOf(from), partyOf(to)];
+  const unknown = new Set([client, server].flatMap(({ pod }) => (pod?.hasUnknownNamespace ? pod.namespace : [])));
+  const ofLabels = `a selector asks for the labels of Namespace ${[...unknown].join(' or ')}. Describe the Namespace with existingManifests`;
+  const ofPorts = `a rule names a port that pod ${to.pod?.key} may declare. Add its workload to the App, or write the port's number`;
+  const doubts = (['egress', 'ingress'] as const).flatMap((at): readonly Obstacle[] => {
+    const isUnsure = (sender: Party, receiver: Party): boolean =>
+      policyVerdict(world, at, { from: sender, to: receiver, protocol, port }).isUnsure;
+    if (!isUnsure(client, server)) return [];
+    if (!isUnsure(withKnownNamespace(client), withKnownNamespace(server)))
+      return [{ at, cause: ofLabels, isUnsure: true }];
+    // The remaining doubt about a host outside is its domain name, which the obstacles already have.
+    return to.pod ? [{ at, cause: ofPorts, isUnsure: true }] : [];
+  });
+  const isPlatform = from.pod && to.pod && isRoutedForPlatform(world, from.pod.vpc, to.pod.vpc, to.address);
+  return isPlatform && mayBePlatformClient(simulation, client.pod!, to.pod!.vpc)
+    ? [...doubts, { at: 'route', cause: ofLabels, isUnsure: true }]
+    : doubts;
+}
+
+const withKnownNamespace = (party: Party): Party =>
+  party.pod ? { ...party, pod: { ...party.pod, hasUnknownNamespace: false } } : party;
+
+/** Whether the unknown labels of its Namespace decide if a pod is a client of a Vpc's `platformAccess`. */
+function mayBePlatformClient({ world }: Simulation, pod: PartyPod, vpc: string): boolean {
+  if (!pod.hasUnknownNamespace) return false;
+  const answers = world
+    .derive(clientEntries, vpc)
+    .filter(({ podSelector = {} }) => selects(podSelector, pod.labels))
+    .map(({ namespaceSelector, ports }) => ({ isClient: selectsByName(namespaceSelector, pod.namespace), ports }));
+  return (
+    answers.some(({ isClient }) => isClient === undefined) && !answers.some(({ isClient, ports }) => isClient && !ports)
+  );
+}
