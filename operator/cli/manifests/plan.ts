@@ -162,9 +162,10 @@ function objectLine({ object, action, problem, mended }: ObjectChange): string {
 const mostNames = 3;
 
 function podLine({ namespace, pods, effect, loss }: PodChange): string {
-  const names = pods.length <= mostNames ? ` (${pods.join(', ')})` : '';
-  const count = `${pods.length} ${pods.length === 1 ? 'pod' : 'pods'}${names}`;
-  return marked(loss ? 'warning' : 'ok', `namespace ${namespace}, ${count}: ${effect}`);
+  const names = pods.length <= mostNames ? ` (${pods.length === 1 ? 'only ' : ''}${pods.join(', ')})` : '';
+  // Effects are written for a plural subject, so a single pod gets no count.
+  const count = pods.length === 1 ? 'pods' : `${pods.length} pods`;
+  return marked(loss ? 'warning' : 'ok', `namespace ${namespace}, ${count}${names}: ${effect}`);
 }
 
 const levels = { cut: 'error', mayBeCut: 'warning', stillCut: 'warning', opened: 'ok' } as const;

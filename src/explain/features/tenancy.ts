@@ -10,6 +10,7 @@ import { grantsOfNamespace, partName } from '../../model/vpc-claims.ts';
 import { policiesOf } from '../../preview/pod-network.ts';
 import { cloudUseOf, ipsOfPod, ratesText } from '../../preview/private-cloud.ts';
 import { podKeyOf } from '../../topology/addressing/ip.ts';
+import { governingPolicies } from '../../topology/qos/qos.ts';
 import { conditionOf, splitId } from '../causes.ts';
 import type { FeatureView, KnownCluster } from '../feature-view.ts';
 import { entriesOf } from '../page/problems.ts';
@@ -167,6 +168,13 @@ function ofOwnObjects(world: KnownCluster['world'], key: string): readonly Detai
         ['outgoing', `${egress.join(', ') || none}${where}`],
       ];
     }),
+    [
+      'limits',
+      world
+        .derive(governingPolicies, key)
+        .governing.map((name) => `QoSPolicy ${name}`)
+        .join(', '),
+    ],
     ['not shown', "the network admin's policies and ways out"],
   ];
 }

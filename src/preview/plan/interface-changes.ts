@@ -2,11 +2,11 @@
 
 import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { hasFeature } from '../../model/role.ts';
 import type { World } from '../../store/store.ts';
 import { subnetRefusal } from '../../topology/addressing/ip-references.ts';
 import { attachmentsFor, isOnRequest, mainAttachmentFor } from '../../topology/attachments/attachments.ts';
 import { type Effect, gain, lose, without } from './feature.ts';
+import { hidesSubnets } from './hidden-subnets.ts';
 
 /** An interface that a NetworkAttachment gives a pod. */
 interface Given {
@@ -62,7 +62,7 @@ function interfacesOf(world: World<Inputs>, key: string): ReadonlyMap<string, Gi
       const ways = (unmanaged ? [] : routes).map(
         ({ destination, nextHop }) => `${destination}${nextHop ? ` by ${nextHop}` : ''}`,
       );
-      const ofSubnet = mayBeHidden(world, subnet) ? undefined : subnetRefusal(world, subnet, attachment.meta.namespace);
+      const ofSubnet = hidesSubnets(world) ? undefined : subnetRefusal(world, subnet, attachment.meta.namespace);
       const refusal = ofSubnet?.message ?? unrequested(pod!, device?.resource);
       return [
         name,
@@ -78,10 +78,6 @@ function interfacesOf(world: World<Inputs>, key: string): ReadonlyMap<string, Gi
     }),
   );
 }
-
-/** A team sees neither Nodes nor Subnets. Beside another plugin, all its selected pods would otherwise seem unable to start. */
-const mayBeHidden = (world: World<Inputs>, subnet: string): boolean =>
-  !hasFeature(world, 'mainInterface') && !world.get('Subnet', subnet) && world.all('Node').length === 0;
 
 /** Why an interface can't be a device of a plugin. */
 const unrequested = ({ devices = [] }: Inputs['Pod'], resource: string | undefined): string | undefined =>

@@ -10,8 +10,9 @@ import { awaitedNetwork, candidates } from '../../topology/addressing/subnet-sel
 import { interfaceNetworks, podNetwork } from '../pod-network.ts';
 import type { SimulatedRow, Simulation } from '../simulation.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
-import { type Change, type Effect, gain, lose, onInterface, type Section } from './feature.ts';
+import { type Change, type Effect, expose, gain, lose, onInterface, type Section } from './feature.ts';
 import { type FeatureFields, planFeatures } from './features/index.ts';
+import { hidesSubnets } from './hidden-subnets.ts';
 import { firstInterfaces } from './interface-changes.ts';
 import { dependsOnUnknownNodes } from './node-reports.ts';
 
@@ -152,7 +153,7 @@ function podChanges(before: Simulation, after: Simulation, step: () => void): re
 function laterEffects(before: Simulation, after: Simulation, key: string): readonly Effect[] {
   const [was, is] = [podNetwork(before.world, key), podNetwork(after.world, key)];
   if (was && after.world.get('Pod', key)!.hostNetwork)
-    return [lose("use their node's network, where no policy applies")];
+    return [expose("use their node's network, where no policy applies")];
   const effects: Effect[] = [];
   if (is && !was) effects.push(gain(`get an address in Subnet ${is.subnet}`));
   if (was && !is) effects.push(lose(`lose their network: Subnet ${was.subnet} no longer serves them`));
@@ -177,6 +178,7 @@ function interfaceEffects(change: Change, key: string): readonly Effect[] {
 /** Where a new pod gets its address, or why it gets none. */
 function firstEffects(after: Simulation, key: string): readonly Effect[] {
   if (!hasFeature(after.world, 'mainInterface') && !after.refusals.has(key)) return firstInterfaces(after.world, key);
+  if (hidesSubnets(after.world)) return [];
   const obstacles = withoutAddress(after, key);
   const network = podNetwork(after.world, key);
   if (obstacles.length > 0 || !network) return obstacles;

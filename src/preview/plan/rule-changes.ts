@@ -4,7 +4,9 @@ import type { LabelSelector } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { PolicyPeer } from '../../model/kubernetes/kubernetes.ts';
 import type { PolicyRule } from '../../model/kubernetes/network-policy-facts.ts';
+import { hasRequirements } from '../../model/kubernetes/selector.ts';
 import { portsOfRule } from '../../model/policies/group-ports.ts';
+import type { TrafficPort } from '../../northbound/policy-view.ts';
 import type { World } from '../../store/store.ts';
 import type { PodNetwork } from '../pod-network.ts';
 import { isSubnetDefault, portText } from '../words.ts';
@@ -12,14 +14,16 @@ import { type Effect, expose } from './feature.ts';
 
 type Direction = 'ingress' | 'egress';
 
+type PodPolicies = Pick<PodNetwork, 'policies' | 'clusterPolicies'>;
+
 /** The effects on one pod. */
 export function ruleChanges(
   before: World<Inputs>,
   after: World<Inputs>,
-  was: PodNetwork,
-  is: PodNetwork,
+  was: PodPolicies,
+  is: PodPolicies,
 ): readonly Effect[] {
-  const directed = (['ingress', 'egress'] as const).flatMap((direction) => {
+  return (['ingress', 'egress'] as const).flatMap((direction) => {
     const [earlier, later] = [was, is].map(({ policies, clusterPolicies }) => [
       ...policies[direction],
       ...clusterPolicies[direction].map(({ name }) => `ClusterNetworkPolicy ${name}`),
@@ -28,35 +32,71 @@ export function ruleChanges(
       .filter((name) => earlier!.includes(name) && !isSubnetDefault(name))
       .flatMap((name) => changesOf(before, after, name, direction));
   });
-  const limits = is.limits.filter((name) => {
-    const [old, next] = [before, after].map((world) => ({ ...world.get('QoSPolicy', name)?.spec, podSelector: {} }));
-    return was.limits.includes(name) && !isDeepStrictEqual(old, next);
-  });
-  return [...directed, ...limits.map((name) => ({ effect: `get other limits from QoSPolicy ${name}`, loss: false }))];
 }
 
-/** A rule for every peer and port undoes all other policies of a pod, although they still select it. */
+/** A rule for all ports of everybody undoes the other policies of a pod, although they still select it. */
 export function openingPolicies(
   before: World<Inputs>,
   after: World<Inputs>,
-  was: PodNetwork,
-  is: PodNetwork,
+  was: PodPolicies,
+  is: PodPolicies,
 ): readonly Effect[] {
   return (['ingress', 'egress'] as const).flatMap((direction) => {
-    const opening = (world: World<Inputs>, { policies }: PodNetwork): string | undefined =>
-      policies[direction].find((policy) => allowsAll(world, policy, direction));
-    const wasLimited = was.policies[direction].length > 0 && opening(before, was) === undefined;
-    const policy = wasLimited ? opening(after, is) : undefined;
+    if (was.policies[direction].length === 0) return [];
+    const earlier = was.policies[direction].flatMap((policy) => openingsOf(before, policy, direction));
+    const isNew = ({ peers, ports }: Opening): boolean =>
+      !earlier.some((each) => ['peers', peers].includes(each.peers) && ['ports', ports].includes(each.ports));
     const verb = direction === 'ingress' ? 'accept' : 'open';
-    return policy === undefined ? [] : expose(`${verb} every connection: ${policy} has a rule for all peers and ports`);
+    return is.policies[direction].flatMap((policy) => {
+      const opening = openingsOf(after, policy, direction).find(isNew);
+      if (!opening) return [];
+      const what =
+        opening.peers === 'peers' && opening.ports === 'ports' ? 'every connection' : 'connections on any port';
+      return expose(`${verb} ${what}: ${policy} has a rule for all ${opening.peers} and ${opening.ports}`);
+    });
   });
 }
 
-function allowsAll(world: World<Inputs>, policy: string, direction: Direction): boolean {
+/** What a rule allows without a limit. Each field continues "all". */
+interface Opening {
+  readonly peers: 'peers' | 'pods' | `${'IPv4' | 'IPv6'} addresses`;
+  readonly ports: 'ports' | `${string} ports`;
+}
+
+function openingsOf(world: World<Inputs>, policy: string, direction: Direction): readonly Opening[] {
   const [kind, key = ''] = policy.split(' ');
-  if (kind === 'Subnet') return false;
-  const rules = (kind === 'SecurityGroup' ? world.get(kind, key)?.spec : world.get('NetworkPolicy', key))?.[direction];
-  return rules?.some(({ peers = [], ports = [] }) => peers.length === 0 && ports.length === 0) === true;
+  if (kind === 'Subnet') return [];
+  const rules:
+    | readonly { readonly peers: readonly PolicyPeer[]; readonly ports: readonly TrafficPort[] }[]
+    | undefined =
+    kind === 'SecurityGroup'
+      ? world.get(kind, key)?.spec[direction]?.map((rule) => ({
+          peers: (rule.peers ?? []).map(({ cidr }) => (cidr === undefined ? {} : { ipBlock: { cidr } })),
+          ports: portsOfRule(rule),
+        }))
+      : world.get('NetworkPolicy', key)?.[direction];
+  return (rules ?? []).flatMap((rule) =>
+    unlimitedPeers(rule.peers).flatMap((peers) => unlimitedPorts(rule.ports).map((ports) => ({ peers, ports }))),
+  );
+}
+
+function unlimitedPeers(peers: readonly PolicyPeer[]): readonly Opening['peers'][] {
+  if (peers.length === 0) return ['peers'];
+  return peers.flatMap(({ ipBlock, namespaceSelector, podSelector }): readonly Opening['peers'][] => {
+    if (ipBlock?.cidr.endsWith('/0') && !ipBlock.except?.length)
+      return [ipBlock.cidr.includes(':') ? 'IPv6 addresses' : 'IPv4 addresses'];
+    return namespaceSelector && ![namespaceSelector, podSelector].some(hasRequirements) ? ['pods'] : [];
+  });
+}
+
+function unlimitedPorts(ports: readonly TrafficPort[]): readonly Opening['ports'][] {
+  if (ports.length === 0) return ['ports'];
+  return ports
+    .filter(
+      ({ protocol, port, endPort }) =>
+        protocol !== 'ICMP' && (port === undefined || (port === 1 && endPort === 65_535)),
+    )
+    .map(({ protocol }) => `${protocol} ports` as const);
 }
 
 /** @param policy its kind and key */

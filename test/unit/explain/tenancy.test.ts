@@ -50,8 +50,13 @@ describe('a private cloud', () => {
 
 describe('a tenant', () => {
   it('reads its addresses, ranges and limits from its own objects', () => {
+    const limit = {
+      kind: 'QoSPolicy',
+      metadata: { name: 'slow', namespace: 'atelier' },
+      spec: { podSelector: {}, egress: { rate: '10M' } },
+    };
     const own = observe(
-      [...simulate(example('19-self-service')).objects.values()].filter(
+      [...simulate([...example('19-self-service'), limit]).objects.values()].filter(
         ({ metadata }) => metadata.namespace === 'atelier',
       ),
     );
@@ -61,6 +66,7 @@ describe('a tenant', () => {
       claim: 'atelier/main',
       incoming: 'no policy of its namespace selects it',
       outgoing: 'no policy of its namespace selects it',
+      limits: 'QoSPolicy slow',
       'not shown': "the network admin's policies and ways out",
     });
     assert.match(

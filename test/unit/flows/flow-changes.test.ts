@@ -52,7 +52,10 @@ describe('a plan with observed connections', () => {
     const comparison = compare([...stored, ...objects(dbOnly)], objects(dbOnly.replace('5432', '5433')));
     const { changes } = flowChanges(comparison.before, comparison.after, observed(flow(api, db, 5432)));
     assert.match(changes.map(flowChangeText).join(), /^cuts shop\/api → shop\/db/);
-    assert.deepEqual(planOf(comparison).pods, []);
+    assert.deepEqual(
+      planOf(comparison).pods.map(({ loss }) => loss),
+      [true, false],
+    );
   });
 
   it('follows a workload to its new labels', () => {

@@ -1,28 +1,9 @@
 // A plan marks each lost protection as a warning, also one that a pruning tool removes.
 import assert from 'node:assert/strict';
-import { plan, sectionsOf } from '../../../src/preview/plan/plan.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
 import { asCluster } from '../../../src/preview/surroundings.ts';
 import { deployment, objects, policy } from '../../support/flows/samples.ts';
-
-const own = (kind: string, name: string, spec: string) =>
-  `{apiVersion: subnetes.io/v1alpha1, kind: ${kind}, metadata: {name: ${name}}, spec: {${spec}}}`;
-const subnet = (spec: string) => own('Subnet', 'web', `vpc: default, cidrs: [10.2.0.0/24], ${spec}`);
-const namespace = (labels: string) => `{apiVersion: v1, kind: Namespace, metadata: {name: bank, labels: {${labels}}}}`;
-const balancer = (spec: string) =>
-  `{apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop}, spec: {type: LoadBalancer, ports: [{port: 80}], ${spec}}}`;
-const wall = `{apiVersion: policy.networking.k8s.io/v1alpha2, kind: ClusterNetworkPolicy, metadata: {name: wall},
-  spec: {tier: Admin, priority: 1, subject: {namespaces: {}}, ingress: [{action: Deny, from: [{namespaces: {matchLabels: {zone: red}}}]}]}}`;
-const closed = policy('closed', 'podSelector: {matchLabels: {app: db}}');
-
-/** The lost protections of a deployment that prunes. */
-function lost(before: readonly string[], after: readonly string[]): readonly string[] {
-  const [previous, next] = [before, after].map((texts) => objects(deployment('db'), ...texts));
-  const planned = plan(asCluster(previous!), next!, false, { previous: previous! });
-  return [
-    ...planned.pods.filter(({ loss, lostProtection }) => loss && lostProtection).map(({ effect }) => effect),
-    ...sectionsOf(planned).flatMap(({ losses }) => losses),
-  ];
-}
+import { balancer, closed, lost, namespace, own, subnet, wall } from '../../support/topology/lost-protections.ts';
 
 const cases: Record<string, [before: string[], after: string[], RegExp]> = {
   'a policy that selects other pods': [[closed], [closed.replace('app: db', 'app: x')], /accept every connection/],

@@ -8,7 +8,7 @@ export const egressPlan: PlanFeature = {
     const [lost] = without(unusableServices(is), unusableServices(was));
     if (lost !== undefined)
       yield lose(`can no longer leave with the address of Service ${lost}: that traffic is dropped`);
-    else if (was.egress !== is.egress) yield (is.egress === 'None' ? lose : gain)(egressEffect(was.egress, is.egress));
+    else if (was.egress !== is.egress) yield (was.egress === 'None' ? gain : lose)(egressEffect(was.egress, is.egress));
   },
 };
 

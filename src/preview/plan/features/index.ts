@@ -18,6 +18,7 @@ import { protectionsPlan } from './protections.ts';
 import { qosPlan } from './qos.ts';
 import { selfServicePlan } from './self-service.ts';
 import { servicesPlan } from './services.ts';
+import { teamPlan } from './team.ts';
 import { throughNodesPlan } from './through-nodes.ts';
 import { unknownNodesPlan } from './unknown-nodes.ts';
 
@@ -42,6 +43,7 @@ const features = [
   enforcementPlan,
   bgpPlan,
   besidePlan,
+  teamPlan,
   protectionsPlan,
 ] as const;
 

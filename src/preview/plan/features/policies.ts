@@ -34,6 +34,7 @@ export const enforcementPlan: PlanFeature = {
 export function* isolationEffects(
   was: Pick<PodNetwork, 'policies'>,
   is: Pick<PodNetwork, 'policies'>,
+  { isSubnetKnown = true } = {},
 ): Iterable<Effect> {
   const isAlike = [was, is].every(({ policies }) => equal(policies.ingress, policies.egress));
   for (const direction of isAlike ? (['ingress'] as const) : (['ingress', 'egress'] as const)) {
@@ -50,8 +51,10 @@ export function* isolationEffects(
       yield earlier.length === 0
         ? lose(`${verb} only connections that ${names} allows`)
         : gain(`${verb} ${isSubnetDefault(earlier[0]) ? 'the' : 'also'} connections that ${names} allows`);
+    const caveat =
+      isSubnetKnown || direction === 'egress' ? '' : '. Only defaultIngress: Deny in their Subnet keeps them closed';
     if (removed.length > 0 && later.length === 0)
-      yield expose(`${verb} every connection: no policy selects them any more`);
+      yield expose(`${verb} every connection: no policy selects them any more${caveat}`);
     else if (removed.length > 0 && !isSubnetDefault(earlier[0]))
       yield lose(`no longer ${verb} what ${removed.join(', ')} allowed`);
   }

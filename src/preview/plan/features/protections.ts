@@ -4,7 +4,10 @@ import type { Inputs } from '../../../model/facts.ts';
 import { isWithin } from '../../../net/cidr.ts';
 import type { World } from '../../../store/store.ts';
 import { refusesDefaultSubnet } from '../../../topology/addressing/default-subnet-label.ts';
-import { type Change, type PlanFeature, without } from '../feature.ts';
+import type { Change, PlanFeature } from '../feature.ts';
+import { hidesSubnets } from '../hidden-subnets.ts';
+import { ofAbsentPods, ofClusterPolicies } from '../weakened-policies.ts';
+import { weakenedRoutes } from '../weakened-routes.ts';
 
 interface ProtectionFields {
   /** Absent if there is none. */
@@ -13,7 +16,8 @@ interface ProtectionFields {
 
 export const protectionsPlan: PlanFeature<ProtectionFields> = {
   fields(change) {
-    const lostProtections = [ofSubnets, ofVpcs, ofServices, ofNamespaces, ofCluster].flatMap((of) => [...of(change)]);
+    const checks = [ofSubnets, ofClaims, ofVpcs, ofServices, ofNamespaces, ofCluster, ofClusterPolicies, ofAbsentPods];
+    const lostProtections = checks.flatMap((of) => [...of(change)]);
     return lostProtections.length > 0 ? { lostProtections } : {};
   },
   section: ({ lostProtections = [] }) => ({ title: 'Lost protections', losses: lostProtections, gains: [] }),
@@ -30,24 +34,51 @@ function* lasting<K extends keyof Inputs & string>(
   }
 }
 
+const admitsEverybody = ({ isolation: { allowFrom = [] } }: Inputs['Subnet']['spec']): boolean =>
+  allowFrom.some(({ cidr, ports }) => cidr?.endsWith('/0') && !ports);
+
 function* ofSubnets(change: Change): Iterable<string> {
   for (const [name, { spec: was }, { spec: is }] of lasting(change, 'Subnet')) {
     if (was.isolation.mode === 'Private' && is.isolation.mode !== 'Private')
       yield `Subnet ${name} is no longer Private, so it admits every source that has a route to it`;
     if (was.defaultIngress === 'Deny' && is.defaultIngress !== 'Deny')
       yield `Subnet ${name} no longer has defaultIngress: Deny, so a pod that no policy selects accepts every connection`;
+    if (was.isolation.mode === 'Private' && !admitsEverybody(was) && admitsEverybody(is))
+      yield `Subnet ${name} admits every source on every port, by an entry of isolation.allowFrom`;
+    if (was.egress.mode === 'None' && is.egress.mode !== 'None')
+      yield `Subnet ${name} no longer has egress.mode: None, which kept its pods inside their Vpc`;
+    if (was.allowedNamespaces?.from !== 'All' && is.allowedNamespaces?.from === 'All')
+      yield `Subnet ${name} gives addresses and interfaces to every namespace that asks`;
+    for (const direction of ['ingress', 'egress'] as const)
+      if (was.qos[direction] && !is.qos[direction])
+        yield `Subnet ${name} no longer limits the ${direction} rate of its pods`;
+    if (was.qos.marking === 'Denied' && is.qos.marking !== 'Denied')
+      yield `Subnet ${name} no longer forbids DSCP marks`;
+    if (was.limits?.addressesPerNamespace !== undefined && is.limits?.addressesPerNamespace === undefined)
+      yield `Subnet ${name} no longer limits how many addresses one namespace takes`;
   }
 }
 
-const droppingRoutes = ({ spec: { policyRoutes = [], staticRoutes = [] } }: Inputs['Vpc']): readonly string[] =>
-  [...policyRoutes.filter(({ action }) => action === 'Drop'), ...staticRoutes.filter(({ blackhole }) => blackhole)].map(
-    ({ name }) => name,
-  );
+/** A team does not see the Subnets that its claim expands to. */
+function* ofClaims(change: Change): Iterable<string> {
+  if (!hidesSubnets(change.after.world)) return;
+  for (const [key, was, is] of lasting(change, 'VpcClaim'))
+    for (const next of is.spec.subnets ?? []) {
+      const old = was.spec.subnets?.find(({ name }) => name === next.name);
+      const title = `Subnet ${next.name} of VpcClaim ${key}`;
+      if (old?.defaultIngress === 'Deny' && next.defaultIngress !== 'Deny')
+        yield `${title} no longer has defaultIngress: Deny, so a pod that no policy selects accepts every connection`;
+      if (old?.egress === 'None' && next.egress !== 'None')
+        yield `${title} no longer has egress: None, which kept its pods inside their Vpc`;
+      if (old?.allowFrom && !next.allowFrom)
+        yield `${title} no longer has allowFrom, so it admits all Subnets of the claim`;
+    }
+}
 
 function* ofVpcs(change: Change): Iterable<string> {
   for (const [name, was, is] of lasting(change, 'Vpc')) {
-    for (const route of without(droppingRoutes(was), droppingRoutes(is)))
-      yield `Vpc ${name} no longer drops what its route ${route} dropped`;
+    for (const route of weakenedRoutes(was, is))
+      yield `Vpc ${name} no longer drops all that its route ${route} dropped`;
     if (is.spec.nodeAttachment && !was.spec.nodeAttachment)
       yield `Vpc ${name} is no longer private: with a nodeAttachment, its pods and the nodes reach each other`;
   }
@@ -71,9 +102,25 @@ function* ofNamespaces(change: Change): Iterable<string> {
   }
 }
 
-function* ofCluster({ before, after }: Change): Iterable<string> {
+function* ofCluster(change: Change): Iterable<string> {
+  const { before, after } = change;
   const isEncrypted = (world: World<Inputs>): boolean =>
     world.get('NetworkConfig', defaultName)?.spec.encryption === 'Enabled';
   if (isEncrypted(before.world) && !isEncrypted(after.world))
     yield 'The tunnels between the nodes are no longer encrypted';
+  for (const [, { spec: was }, { spec: is }] of lasting(change, 'NetworkConfig')) {
+    if (was.externalIPs === 'Ignore' && is.externalIPs !== 'Ignore')
+      yield 'The externalIPs of Services are no longer ignored, so whoever may create a Service can take the traffic of an address';
+    if (was.mirroring?.nodeInterfaces !== 'Allowed' && is.mirroring?.nodeInterfaces === 'Allowed')
+      yield "MirrorSessions may copy packets to the nodes' interfaces";
+    if (
+      isEncrypted(after.world) &&
+      was.hybridOverlay?.clearTraffic !== 'Allowed' &&
+      is.hybridOverlay?.clearTraffic === 'Allowed'
+    )
+      yield 'The hybrid overlay may carry unencrypted traffic';
+  }
+  for (const [name, { spec: was }, { spec: is }] of lasting(change, 'RemoteCluster'))
+    if (was.clearTraffic !== 'Allowed' && is.clearTraffic === 'Allowed')
+      yield `The traffic to cluster ${name} may be unencrypted`;
 }

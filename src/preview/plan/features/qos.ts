@@ -1,11 +1,22 @@
-/** The QoSPolicies that begin and cease to limit pods. */
-import { gain, type PlanFeature, without } from '../feature.ts';
+/** The QoSPolicies that begin and cease to limit pods, and those whose limits change. */
+import { isDeepStrictEqual } from 'node:util';
+import { governingPolicies } from '../../../topology/qos/qos.ts';
+import { type Change, type Effect, gain, type PlanFeature, without } from '../feature.ts';
 
-export const qosPlan: PlanFeature = {
-  *networkEffects(was, is) {
-    const limits = without(is.limits, was.limits);
-    if (limits.length > 0) yield gain(`are limited by QoSPolicy ${limits.join(', ')}`);
-    const unlimited = without(was.limits, is.limits);
-    if (unlimited.length > 0) yield gain(`are no longer limited by QoSPolicy ${unlimited.join(', ')}`);
-  },
-};
+export const qosPlan: PlanFeature = { networkEffects: (_was, _is, change, pod) => limitEffects(change, pod) };
+
+export function* limitEffects({ before, after }: Change, pod: string): Iterable<Effect> {
+  const was = before.world.derive(governingPolicies, pod).governing;
+  const is = after.world.derive(governingPolicies, pod).governing;
+  const [added, removed] = [without(is, was), without(was, is)];
+  if (added.length > 0) yield gain(`are limited by QoSPolicy ${added.join(', ')}`);
+  if (removed.length > 0) yield gain(`are no longer limited by QoSPolicy ${removed.join(', ')}`);
+  const { namespace } = after.world.get('Pod', pod)!.meta;
+  for (const name of without(is, added)) {
+    const [old, next] = [before, after].map(({ world }) => ({
+      ...world.get('QoSPolicy', `${namespace}/${name}`)?.spec,
+      podSelector: {},
+    }));
+    if (!isDeepStrictEqual(old, next)) yield gain(`get other limits from QoSPolicy ${name}`);
+  }
+}

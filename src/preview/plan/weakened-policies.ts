@@ -1,0 +1,113 @@
+/** Protections that policies lose although no known pod leaves them: a policy without pods is removed, or a ClusterNetworkPolicy overrides one. */
+import { isDeepStrictEqual } from 'node:util';
+import type { LabelSelector } from '../../api/index.ts';
+import { complete } from '../../manifests/complete.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { podsOfNamespace } from '../../model/indexes.ts';
+import { podFacts } from '../../model/kubernetes/kubernetes.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
+import { hasFeature } from '../../model/role.ts';
+import type { World } from '../../store/store.ts';
+import { type PartyPod, partyPodOf, policiesSelecting, policyVerdict } from '../policy-verdict.ts';
+import { some } from '../words.ts';
+import type { Change } from './feature.ts';
+import { hidesSubnets } from './hidden-subnets.ts';
+import { judgeOf, reachChanges } from './reach.ts';
+import { labelsFor, type Member } from './reach-probes.ts';
+
+const isEdited = ({ before, after }: Change, id: string): boolean =>
+  !isDeepStrictEqual(before.objects.get(id)?.spec, after.objects.get(id)?.spec);
+
+/** A pod that a selector would select, in the Subnet that it would get. */
+function examplePod(world: World<Inputs>, namespace: string, selector: LabelSelector): PartyPod {
+  const metadata = { name: '', namespace, labels: labelsFor(selector) };
+  return partyPodOf(world, podFacts(complete({ kind: 'Pod', metadata, spec: {} }) as never));
+}
+
+/** Whether a pod refuses traffic that no rule names. */
+function isClosed(world: World<Inputs>, pod: PartyPod, direction: 'ingress' | 'egress'): boolean {
+  const [own, stranger] = [{ address: '', pod }, { address: '' }];
+  const [from, to] = direction === 'ingress' ? [stranger, own] : [own, stranger];
+  return !policyVerdict(world, direction, { from, to, protocol: 'Other', port: undefined }).isAllowed;
+}
+
+/** A policy also protects pods that the plan lacks: those of CronJobs, of stopped machines, and of workloads that are not in the files. */
+export function* ofAbsentPods(change: Change): Iterable<string> {
+  const [before, after] = [change.before.world, change.after.world];
+  for (const kind of ['NetworkPolicy', 'SecurityGroup'] as const)
+    for (const key of before.all(kind).filter((each) => isEdited(change, `${kind}/${each}`))) {
+      const { namespace } = before.get(kind, key)!.meta;
+      const selectorIn = (world: World<Inputs>) =>
+        kind === 'NetworkPolicy' ? world.get(kind, key)?.podSelector : world.get(kind, key)?.spec.podSelector;
+      const hasPods = (world: World<Inputs>): boolean =>
+        world.list(podsOfNamespace, namespace).some((pod) => selects(selectorIn(world), world.get('Pod', pod)!.labels));
+      const selector = selectorIn(before);
+      // A selector that begins to match pods has been corrected.
+      if (!selector || hasPods(before) || hasPods(after)) continue;
+      const [was, is] = [examplePod(before, namespace, selector), examplePod(after, namespace, selector)];
+      const canStart = is.subnet !== undefined || hidesSubnets(after) || !hasFeature(after, 'mainInterface');
+      const opened = (['ingress', 'egress'] as const).filter(
+        (each) => isClosed(before, was, each) && !isClosed(after, is, each),
+      );
+      if (canStart && opened.length > 0)
+        yield `${kind} ${key} no longer limits the ${opened.join(' and ')} of the pods that it was written for, and no other policy does. The plan knows no such pod`;
+    }
+}
+
+/** The connections that an edit of ClusterNetworkPolicies allows against a policy that refused them. */
+export function* ofClusterPolicies(change: Change): Iterable<string> {
+  const [before, after] = [change.before.world, change.after.world];
+  const names = new Set([...before.all('ClusterNetworkPolicy'), ...after.all('ClusterNetworkPolicy')]);
+  const edited = [...names].filter((name) => isEdited(change, `ClusterNetworkPolicy/${name}`));
+  if (edited.length === 0) return;
+  const { subjects, withPods } = subjectsOf(change, edited);
+  for (const name of edited.filter((each) => !withPods.has(each))) {
+    const kept = denyRules(after, name);
+    if (denyRules(before, name).some((rule) => !kept.includes(rule)))
+      yield `ClusterNetworkPolicy ${name} loses or changes a rule that denies. The plan knows no pod that it selects`;
+  }
+  const weakened = new Set<string>();
+  const { skipped } = reachChanges({
+    before: judgeOf(before),
+    world: after,
+    subjects,
+    peers: [],
+    podAddress: '',
+    onChange(was, is) {
+      const isOfCluster = [...was.policies, ...is.policies].some((name) => name.startsWith('ClusterNetworkPolicy '));
+      if (is.isAllowed && isOfCluster) for (const policy of was.policies) weakened.add(policy);
+    },
+  });
+  if (weakened.size > 0)
+    yield `The change of ClusterNetworkPolicy ${some(edited)} allows connections that ${some([...weakened])} refused`;
+  if (skipped.length > 0)
+    yield `The policies of ${some(skipped)} are too large to compare, so these pods may lose a protection`;
+}
+
+function denyRules(world: World<Inputs>, name: string): readonly string[] {
+  const policy = world.get('ClusterNetworkPolicy', name);
+  return (['ingress', 'egress'] as const).flatMap((direction) =>
+    (policy?.[direction] ?? [])
+      .filter(({ action }) => action === 'Deny')
+      .map(({ peers, ports }) => JSON.stringify([policy?.subject, direction, peers, ports])),
+  );
+}
+
+/** One pod for each combination of policies that includes an edited one, and the names of the ClusterNetworkPolicies that selected a pod. */
+function subjectsOf({ before, after }: Change, edited: readonly string[]) {
+  const subjects = new Map<string, Member>();
+  const withPods = new Set<string>();
+  for (const name of after.world.all('Pod')) {
+    const facts = after.world.get('Pod', name)!;
+    if (facts.hostNetwork || facts.terminal) continue;
+    const pod = partyPodOf(after.world, facts);
+    const selecting = [before, after].map(({ world }) => {
+      const { ofCluster, ...others } = policiesSelecting(world, pod);
+      return { ofCluster: ofCluster.map(({ meta }) => meta.name), ...others };
+    });
+    for (const policy of selecting[0]!.ofCluster) withPods.add(policy);
+    if (selecting.some(({ ofCluster }) => ofCluster.some((policy) => edited.includes(policy))))
+      subjects.set(JSON.stringify([selecting, pod.subnet, pod.ports]), { name, pod });
+  }
+  return { subjects: [...subjects.values()], withPods };
+}
