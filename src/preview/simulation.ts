@@ -369,8 +369,8 @@ class Run implements Simulation {
         this.#step();
         const owner = `${kind}/${key}`;
         const translation = northbound?.(context, this.world, key) ?? { resolved: true, output: nothing };
-        const { resolved } = translation;
-        const held = resolved ? undefined : this.#before?.outputs.get(owner);
+        const { resolved, isNew } = translation;
+        const held = resolved || isNew ? undefined : this.#before?.outputs.get(owner);
         const programmed = resolved || (held ? held.rows.length > 0 : this.#wasProgrammed(owner));
         const state = resolved ? 'programmed' : programmed ? 'held' : 'withheld';
         this.#store.put('Programming', owner, { state, realised: programmed });

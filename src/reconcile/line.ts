@@ -380,6 +380,7 @@ export class Line<Inputs extends LineInputs> {
     }
     if (!result.value.resolved) {
       this.#hold(owner);
+      if (result.value.isNew) this.#assembly.apply(owner, nothing);
       this.#states.waits(owner, (this.#assembly.output(owner)?.rows.length ?? 0) > 0);
       return;
     }

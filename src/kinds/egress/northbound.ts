@@ -23,7 +23,8 @@ import { egressesOfVpc } from '../../topology/egress/selected-pods.ts';
 export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {
   const egress = world.get('Egress', name);
   const way = world.derive(egressWay, name);
-  if (!egress || way?.vpc === undefined || way.state === 'held') return { resolved: false, output: nothing };
+  if (!egress || way?.vpc === undefined || way.state === 'held')
+    return { resolved: false, isNew: egress?.vpc === undefined, output: nothing };
   const { vpc } = way;
   const place = world.derive(egressesOfVpc, vpc).find((each) => each.name === name)?.place ?? 0;
   const group = row(context, 'Port_Group', `Egress/${name}`, '', {

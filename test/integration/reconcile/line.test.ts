@@ -197,6 +197,24 @@ describe('the line', function () {
     assert.deepEqual(await ofSubnets('Logical_Switch'), ['subnet/web']);
   });
 
+  it('lets no refused VpcPeering keep the rows of one that it replaced while no controller ran', async () => {
+    const peering = (peer: string) =>
+      object({ kind: 'VpcPeering', metadata: { name: 'link' }, spec: { vpc: 'a', peer } });
+    const others = [vpc('b'), subnet('b', 'b', ['10.2.0.0/24']), vpc('twin'), subnet('twin', 'twin', ['10.1.0.0/24'])];
+    const ports = async () => (await bed.rows('Logical_Router_Port')).filter(({ name }) => /^peering/.test(`${name}`));
+    const one = life();
+    one.put(...small(), ...others, peering('b'));
+    await one.start();
+    await one.reported();
+    assert.equal((await ports()).length, 2);
+    await kill(one);
+    const next = life();
+    next.put(...small(), ...others, peering('twin'));
+    await next.start();
+    assert.equal(next.store.world.get('Programming', 'VpcPeering/link')?.state, 'withheld');
+    assert.deepEqual(await ports(), []);
+  });
+
   it('writes nothing of an owner that needs what the server refused, and the rest of the same pass', async () => {
     await bed.write(
       { op: 'insert', table: 'Logical_Router', uuidName: 'r', row: { name: 'theirs', ports: new Set(['p']) } },
