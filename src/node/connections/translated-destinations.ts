@@ -1,9 +1,10 @@
 /** The destinations that OVN translates for the pods of each Vpc. It can't add DNAT to a tracked connection, so a flow that began earlier must end. */
 
 import type { Connection } from '../../kernel/connections.ts';
-import { type Inputs, keyOf } from '../../model/facts.ts';
+import type { Inputs } from '../../model/facts.ts';
 import { type ByService, byService } from '../../model/service-shards.ts';
 import { formatAddress } from '../../net/address.ts';
+import { type Cidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { reachedByVpc } from '../../topology/claims/peered-ranges.ts';
@@ -20,10 +21,10 @@ const portKey = (vpc: string, address: string, protocol: string, port: number): 
   `${addressKey(vpc, address)} ${protocol.toLowerCase()} ${port}`;
 
 /**
- * With a traffic policy Local, OVN translates a destination only for the nodes that have an endpoint. Each of these nodes adds a key of its own,
- * so that a node's first endpoint counts as a new destination.
+ * OVN translates some destinations only where they have an endpoint: with a traffic policy Local on the endpoints' nodes, and in a peered Vpc if the
+ * peering leads to an endpoint. Each such scope has a key of its own. So its first endpoint counts as a new destination, and so does the end of the policy Local.
  */
-const onNode = (key: string, node: string): string => `${key}@${node}`;
+const inScope = (key: string, scope: string): string => `${key}@${scope}`;
 
 /** The destination of a key, for {@link lacksTranslation}. */
 export const destinationOf = (key: string): string => key.split('@', 1)[0]!;
@@ -57,6 +58,18 @@ const localPeers: Derivation<Inputs, readonly string[], [vpc: string]> = {
     (world.derive(reachedByVpc, '').get(home) ?? []).map(({ vpc }) => vpc).filter((vpc) => world.get('Vpc', vpc)),
 };
 
+/** The ranges of other Vpcs that a Vpc reaches. */
+const peeredRanges: Derivation<Inputs, readonly Cidr[], [vpc: string]> = {
+  name: 'peeredRangesInStatus',
+  compute: (world, vpc) =>
+    parseCidrs(
+      world
+        .derive(reachedByVpc, '')
+        .get(vpc)
+        ?.flatMap(({ cidrs }) => cidrs),
+    ),
+};
+
 const ofService: Derivation<Inputs, readonly string[]> = {
   name: 'translatedDestinationsOfService',
   compute(world, key) {
@@ -68,13 +81,18 @@ const ofService: Derivation<Inputs, readonly string[]> = {
     return [...new Set([...homes, ...peers])].flatMap((vpc) => {
       // An attached Vpc drops packets for an unserved ClusterIP before it tracks them, and its nodes serve every NodePort.
       const isPrivate = !world.derive(hasNodePorts, vpc);
-      const keysOf = (key: string, isLocal: boolean): readonly string[] =>
-        isLocal && isPrivate ? [key, ...nodesWithEndpoints(world, service).map((node) => onNode(key, node))] : [key];
+      const peered = homes.includes(vpc) ? undefined : world.derive(peeredRanges, vpc);
+      const keysOf = (destination: string, isLocal: boolean): readonly string[] =>
+        peered || (isLocal && isPrivate)
+          ? scopesOf(world, key, isLocal && isPrivate, peered).map((scope) => inScope(destination, scope))
+          : [destination];
       return service.ports.flatMap(({ protocol, port, nodePort }) => [
         ...(isPrivate ? clusterIPs : []).flatMap((address) =>
           keysOf(portKey(vpc, address, protocol, port), service.internalLocal),
         ),
-        ...[...externalIPs, ...service.ingress].map((address) => portKey(vpc, address, protocol, port)),
+        ...[...externalIPs, ...service.ingress].flatMap((address) =>
+          keysOf(portKey(vpc, address, protocol, port), false),
+        ),
         // A node resets a TCP connection to a closed port, which ends its entry.
         ...(nodePort && protocol === 'UDP' && world.derive(hasNodeDoors, vpc)
           ? keysOf(portKey(vpc, anyNode, protocol, nodePort), service.externalLocal)
@@ -84,9 +102,25 @@ const ofService: Derivation<Inputs, readonly string[]> = {
   },
 };
 
-function nodesWithEndpoints(world: World<Inputs>, { meta }: Inputs['Service']): readonly string[] {
-  const endpoints = world.derive(serviceRoutes, keyOf(meta)).flatMap(({ local }) => local);
-  return [...new Set(endpoints.flatMap(({ node }) => node ?? []))];
+/**
+ * The scopes in which a Service has an endpoint, for {@link inScope}.
+ * @param peered what the clients reach, if they are in a peered Vpc
+ */
+function scopesOf(
+  world: World<Inputs>,
+  key: string,
+  isLocal: boolean,
+  peered: readonly Cidr[] | undefined,
+): readonly string[] {
+  const scopes = world
+    .derive(serviceRoutes, key)
+    .flatMap(({ family, cluster, local }) =>
+      (isLocal ? local : cluster)
+        .filter(({ address }) => !peered || isInRanges(peered, address))
+        .map(({ node }) => (isLocal ? `${node} ${family}` : family)),
+    );
+  // The first scope stands for the Service itself, whose endpoints the agent may not watch.
+  return ['', ...new Set(scopes)];
 }
 
 /** Whether a pod's flow goes to one of these destinations without DNAT. An established TCP connection stays with the host that had a Service's address. */

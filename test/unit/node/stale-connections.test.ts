@@ -99,6 +99,35 @@ describe('tracked connections', () => {
     assert.deepEqual(renewed('internalTrafficPolicy: Cluster', 'n2'), []);
   });
 
+  it('lack the DNAT of a Service when the policy Local ends, or a family or a peering gets its first endpoint', () => {
+    const destinationsWith = (policy: string, offered: string, ...addresses: readonly string[]) => {
+      const slices = addresses.map(
+        (address, index) =>
+          `EndpointSlice team/web-${index} with {labels: {kubernetes.io/service-name: web}, addressType: ${address.includes(':') ? 'IPv6' : 'IPv4'}, ports: [{protocol: UDP, port: 53}], endpoints: [{addresses: ["${address}"], nodeName: n1}]}`,
+      );
+      const objects = [
+        ...['Vpc red {}', 'Vpc blue {}', 'Subnet blue {vpc: blue, cidrs: [10.3.0.0/24]}'],
+        'Subnet one {vpc: red, cidrs: [10.1.0.0/24, "fd01::/64"], namespaceSelector: {}}',
+        'Subnet two {vpc: red, cidrs: [10.2.0.0/24]}',
+        `VpcPeering both {vpc: red, peer: blue, cidrs: [${offered}]}`,
+        `Service team/web {clusterIPs: [10.96.0.9, "fd96::9"], ports: [{protocol: UDP, port: 53}], internalTrafficPolicy: ${policy}}`,
+      ];
+      return simulate([...objects, ...slices].map(sketch)).world.derive(translatedDestinations, '');
+    };
+    type Scene = Parameters<typeof destinationsWith>;
+    const renewed = (before: Scene, after: Scene) =>
+      [...membersOnlyIn(destinationsWith(...after), destinationsWith(...before))].map(destinationOf);
+    const [local, cluster]: [Scene, Scene] = [
+      ['Local', '10.2.0.0/24', '10.1.0.2'],
+      ['Cluster', '10.2.0.0/24', '10.1.0.2'],
+    ];
+    assert.ok(renewed(local, cluster).includes('red 10.96.0.9 udp 53'));
+    assert.ok(renewed(local, [...local, 'fd01::2']).includes('red fd96::9 udp 53'));
+    assert.ok(renewed(cluster, [...cluster, '10.2.0.2']).includes('blue 10.96.0.9 udp 53'));
+    assert.ok(renewed(cluster, ['Cluster', '10.1.0.0/24', '10.1.0.2']).includes('blue 10.96.0.9 udp 53'));
+    assert.deepEqual(renewed(cluster, [...cluster, '10.1.0.3']), []);
+  });
+
   it('stay while OVN keeps an earlier spec', () => {
     const held = gatewaySnatRules(gateway, selectedIn('red'), () => false);
     const old = flow(pod, partner, '192.0.2.99');
