@@ -57,9 +57,16 @@ export function askSwitch(command: string, ...params: readonly string[]): Promis
 
 /** Deletes the entries of a datapath's connection table that match. ovs-vswitchd searches the whole table for that, which can take long. */
 export function flushConnections(datapath: string, match: readonly string[]): Promise<string> {
-  const flush = (params: readonly string[]) => askProgram('ovs-vswitchd', 'dpctl/flush-conntrack', 30_000, params);
+  const flush = (params: readonly string[]) =>
+    askProgram('ovs-vswitchd', 'dpctl/flush-conntrack', 30_000, params).catch(unlessGone);
   // With the datapath's name, Open vSwitch 3.1.0 deletes nothing. Only a node with several datapaths needs it.
   return flush(match).catch(() => flush([datapath, ...match]));
+}
+
+/** An entry can expire, or ovn-controller can delete it, after the agent has listed it. ovs-vswitchd then reports ENOENT. */
+function unlessGone(error: unknown): string {
+  if (String(error).includes('failed to flush conntrack (No such file or directory)')) return '';
+  throw error;
 }
 
 /**
