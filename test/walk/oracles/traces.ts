@@ -25,7 +25,9 @@ export async function checkTraces({ stage, dice }: View, journal: Journal, cells
     // A packet for a foreign address may leave the cluster, and get no answer there.
     const isRight = verdict === 'Left' ? must || !path.startsWith('egress') : must === (verdict === 'Delivered');
     const said = `${verdict}: ${answer ?? conditions?.[0]?.message}`;
-    if (!isRight)
+    // A trace does not know that nothing listens at a node's port.
+    const isAtClosedPort = !must && path === 'NodePort from a pod' && /^front\/\S+ reaches node /.test(answer ?? '');
+    if (!isRight && !isAtClosedPort)
       journal.report(`trace: ${path}`, [
         `${question.join(' ')} ${must ? 'passes' : 'is blocked'}, but trace says ${said}`,
       ]);

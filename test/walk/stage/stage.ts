@@ -12,7 +12,7 @@ import { Daemons } from './daemons.ts';
 import { Machines } from './machines.ts';
 import { Nodes } from './nodes.ts';
 import { idOfObject, Objects } from './objects.ts';
-import { Ovn } from './ovn.ts';
+import { awaitSwitch, Ovn } from './ovn.ts';
 import { type LivePod, livePods, witnessName, writeEndpointSlices } from './pods.ts';
 import { unfinished } from './unfinished.ts';
 import { Witnesses } from './witnesses.ts';
@@ -25,7 +25,7 @@ export class Stage {
   readonly machines: Machines;
   readonly daemons: Daemons;
   readonly ovn = new Ovn();
-  readonly witnesses = new Witnesses();
+  readonly witnesses = new Witnesses(() => Promise.all(this.nodes.running.map(awaitSwitch)));
   /** Everything that the steps have asked for at some time since {@link forgetPast}. */
   readonly past = new Set<ManifestObject>();
   /** How long {@link settle} waits. */

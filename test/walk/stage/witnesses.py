@@ -79,7 +79,7 @@ class Wave:
 
     def __init__(self, request):
         self.request, self.sockets, self.sent, self.last = request, [], 0, time.monotonic()
-        self.answers = [None] * len(request['questions'])
+        self.answers, self.allowed = [None] * len(request['questions']), request['allowed']
         # All senders count from the same port, so tenants with equal addresses also use equal ports.
         counts, self.ports = {}, []
         if Wave.next_port > 60000: Wave.next_port = 33000
@@ -111,10 +111,11 @@ class Wave:
         else: watch(s, write, select.EPOLLOUT)
 
     def advance(self):
-        for index in range(self.sent, min(self.sent + 8, len(self.answers))):
+        for index in range(self.sent, min(self.sent + 8, self.allowed, len(self.answers))):
             self.sent, self.last = index + 1, time.monotonic()
             try: self.send(index)
             except (OSError, KeyError): pass
+        if self.sent < len(self.answers): return
         if None in self.answers and time.monotonic() - self.last < self.request['quiet']: return
         for s in self.sockets:
             if s.fileno() >= 0:
@@ -171,6 +172,9 @@ def handle(request):
     elif request['op'] == 'close' and name in hosts:
         for s in hosts[name]['sockets']: drop(s)
         os.close(hosts.pop(name)['netns'])
+    elif request['op'] == 'allow':
+        for wave in waves:
+            if wave.request['id'] == request['wave']: wave.allowed = request['allowed']
     elif request['op'] == 'speak': speak()
     elif request['op'] == 'unheard': result = sorted(unheard)
     elif request['op'] == 'release': release()

@@ -9,14 +9,18 @@ export type Question = readonly [from: string, how: 'TCP' | 'UDP' | 'FLOW' | 'HO
 export type Answer = readonly [name: string, source: string] | null;
 export type Arrival = readonly [sender: string, receiver: string, asked: string];
 
+const batch = { size: 24, milliseconds: 40 };
+
 export class Witnesses {
   readonly #child = spawn('/usr/bin/python3', ['-S', fileURLToPath(new URL('witnesses.py', import.meta.url))], {
     stdio: ['pipe', 'pipe', 'inherit'],
   });
   readonly #waiting = new Map<number, { resolve(result: never): void; reject(error: Error): void }>();
+  readonly #switchesCatchUp: () => Promise<unknown>;
   #next = 0;
 
-  constructor() {
+  constructor(switchesCatchUp: () => Promise<unknown>) {
+    this.#switchesCatchUp = switchesCatchUp;
     createInterface(this.#child.stdout).on('line', (line) => {
       const { id, result } = JSON.parse(line) as { readonly id: number; readonly result: never };
       this.#waiting.get(id)?.resolve(result);
@@ -37,8 +41,11 @@ export class Witnesses {
   }
 
   /** Opens one new connection for each question. Who has not answered `quiet` seconds after the last answer counts as silent. */
-  ask(questions: readonly Question[], quiet: number): Promise<readonly Answer[]> {
-    return this.#request({ op: 'ask', questions, quiet });
+  async ask(questions: readonly Question[], quiet: number): Promise<readonly Answer[]> {
+    const wave = this.#next;
+    const asked = this.#request<readonly Answer[]>({ op: 'ask', questions, quiet, allowed: batch.size });
+    const [answers] = await Promise.all([asked, this.#pace(wave, questions.length)]);
+    return answers;
   }
 
   /** Who has received a packet from whom since the last call. */
@@ -66,6 +73,15 @@ export class Witnesses {
 
   stop(): void {
     this.#child.stdin.end();
+  }
+
+  /** Each new connection is an upcall. A switch with a long queue of them loses its BFD sessions, and Gateways move during the check. */
+  async #pace(wave: number, count: number): Promise<void> {
+    for (let sent = batch.size; sent < count; sent += batch.size) {
+      await delay(batch.milliseconds);
+      await this.#switchesCatchUp();
+      await this.#request({ op: 'allow', wave, allowed: sent + batch.size });
+    }
   }
 
   #request<T>(request: object): Promise<T> {
