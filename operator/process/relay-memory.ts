@@ -3,7 +3,7 @@ import { type RecentRelaysFacts, type Relay, relayKey } from '../../src/model/re
 import { equal } from '../../src/store/equal.ts';
 import { getOrCreate } from '../../src/store/get-or-create.ts';
 
-const KEEP_MS = 30_000;
+export const KEEP_MS = 30_000;
 
 /** A relay has a timer while it is out of use. */
 type Remembered = { readonly relay: Relay; timer?: NodeJS.Timeout };

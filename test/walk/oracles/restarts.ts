@@ -1,5 +1,7 @@
 // New processes must leave everything as it is: the controller its rows, an agent its node, OVN's daemons their output, and all of them
 // the open connections.
+import { setTimeout as delay } from 'node:timers/promises';
+import { KEEP_MS } from '../../../operator/process/relay-memory.ts';
 import { patient } from '../../../tools/patience.ts';
 import { nodeSnapshot } from '../../support/expect/node-snapshot.ts';
 import { northboundSnapshot } from '../../support/expect/northbound-snapshot.ts';
@@ -10,7 +12,7 @@ import type { Cell } from './expected/cell.ts';
 import type { View } from './expected/view.ts';
 import { reportDifference } from './history.ts';
 
-export async function checkRestarts({ stage, dice }: View, journal: Journal, cells: readonly Cell[]): Promise<void> {
+export async function checkRestarts({ stage, dice, quietSince }: View, journal: Journal, cells: readonly Cell[]): Promise<void> {
   const { cluster, witnesses } = stage;
   const node = dice.pick(stage.nodes.running);
   const daemons = ['controller', `agent/${node.name}`, 'ovn-northd', `ovn-controller/${node.name}`];
@@ -26,6 +28,8 @@ export async function checkRestarts({ stage, dice }: View, journal: Journal, cel
       (await openFlow(node, datapaths)).map((flow) => flow.replace('reg9=0/0xffff0000,', '')),
     ];
   };
+  // The programs keep the relay ports of removed endpoints for this long, and only in their memory.
+  await delay(Math.max(0, quietSince + KEEP_MS - performance.now()));
   const before = await outputs();
   const questions = cells
     .filter(({ may }) => may.length > 0)

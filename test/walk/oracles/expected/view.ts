@@ -17,6 +17,7 @@ export class View {
   readonly stage: Stage;
   readonly dice: Dice;
   readonly simulation: Simulation;
+  readonly quietSince = performance.now();
   readonly #pods: readonly LivePod[];
 
   constructor(stage: Stage, dice: Dice) {
