@@ -21,7 +21,9 @@ async function keepState(node: BedNode, folder: string): Promise<void> {
   };
   mkdirSync(folder);
   await Promise.all(
-    Object.entries(files).map(async ([name, content]) => writeFileSync(join(folder, name), await content.catch(String))),
+    Object.entries(files).map(async ([name, content]) =>
+      writeFileSync(join(folder, name), await content.catch(String)),
+    ),
   );
 }
 

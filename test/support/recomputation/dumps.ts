@@ -40,6 +40,15 @@ const uuidOf = (value: unknown): string => (value as readonly string[])[1]!;
 /** Once it has met a router with chains of policies, ovn-northd names the first chain in the policies of the other routers too. */
 const withoutFirstChain = (match: string): string => match.replace(/^reg9\[16\.\.31\] == 0 && \((.*)\)$/, '$1');
 
+/** ovn-northd numbers the other chains in the order in which it meets the routers. */
+const withoutChainNumbers = (flow: string): string => flow.replace(/(?<=reg9\[16\.\.31\] ?==? ?)[1-9]\b/g, 'N');
+
+/** Both of these, for an OpenFlow rule. */
+const withoutChains = (flow: string): string =>
+  flow
+    .replace('reg9=0/0xffff0000,', '')
+    .replace(/reg9=0x[1-9]0000\/0xffff0000\b|0x[1-9]0000\/0xffff0000->xreg4/g, 'chain');
+
 export interface Southbound {
   /** A logical flow has one line for each datapath that it applies to. */
   readonly lines: readonly string[];
@@ -73,7 +82,7 @@ export function southboundOf(rowsOf: (table: string) => readonly Row[]): Southbo
   const flows = rowsOf('Logical_Flow').flatMap((row) => {
     const datapaths = `${text(row.logical_datapath)} ${text(row.logical_dp_group)}`.trim().split(' ');
     const flow = `${mapOf(row.external_ids)['stage-name']} ${row.priority} (${withoutFirstChain(String(row.match))}) ${row.actions} ${text(row.tags)} ${text(row.controller_meter)}`;
-    return datapaths.map((datapath) => `Logical_Flow ${datapath} ${flow.trimEnd()}`);
+    return datapaths.map((datapath) => `Logical_Flow ${datapath} ${withoutChainNumbers(flow).trimEnd()}`);
   });
   // ovsdb-server can keep a flood group's reference to a deleted port. OVN's daemons skip such a reference.
   const withoutDeletedPorts = (row: Row): Row => ({
@@ -112,7 +121,7 @@ export function openFlowOf(
   const flows = rawFlows
     .filter((flow) => flow !== '' && !/table=69, |^[^(]*(idle|hard)_timeout=/.test(flow))
     .map((flow) =>
-      flow
+      withoutChains(flow)
         .replace(/^cookie=\w+,? ?/, '')
         .replace(/(meter:|meter_id=)\d+|,cookie=\w+/g, '$1')
         .replace(/group:(\d+)/g, (_, id) => `group:{${groups.get(id) ?? 'MISSING'}}`)

@@ -21,7 +21,7 @@ export function withoutHarmless(
     fresh.some((flow) => flow.startsWith('table=8, priority=50,') && flow.includes(`dl_dst=${mac}`));
   const kindOf = (line: string, isStale: boolean): string | undefined => {
     const [datapath, entered] = [datapathOf(line), /set_field:([^,]+)->metadata/.exec(line)?.[1]];
-    if (/^priority=180,(.*dl_vlan=|conj_id=|dl_src=\S+ actions=conjunction)/.test(line))
+    if (/^priority=180,(conj_id=|\S+ actions=conjunction)/.test(line))
       return 'which router stands for a MAC address of another node';
     const routerMac = /^table=65, priority=150,.*dl_src=(\S+) /.exec(line)?.[1];
     if (isStale && routerMac && !admits(routerMac)) return 'the MAC address of a router whose port is not on the node';

@@ -12,7 +12,11 @@ import type { Cell } from './expected/cell.ts';
 import type { View } from './expected/view.ts';
 import { reportDifference } from './history.ts';
 
-export async function checkRestarts({ stage, dice, quietSince }: View, journal: Journal, cells: readonly Cell[]): Promise<void> {
+export async function checkRestarts(
+  { stage, dice, quietSince }: View,
+  journal: Journal,
+  cells: readonly Cell[],
+): Promise<void> {
   const { cluster, witnesses } = stage;
   const node = dice.pick(stage.nodes.running);
   const daemons = ['controller', `agent/${node.name}`, 'ovn-northd', `ovn-controller/${node.name}`];
@@ -24,8 +28,7 @@ export async function checkRestarts({ stage, dice, quietSince }: View, journal: 
       // A new agent lists the chains of a table in another order.
       (await nodeSnapshot(cluster, node.name)).map((line) => line.replace(/\{ \d{3} /, '{ ')),
       lines,
-      // A new ovn-northd may or may not name the first chain of a router's policies.
-      (await openFlow(node, datapaths)).map((flow) => flow.replace('reg9=0/0xffff0000,', '')),
+      await openFlow(node, datapaths),
     ];
   };
   // The programs keep the relay ports of removed endpoints for this long, and only in their memory.
