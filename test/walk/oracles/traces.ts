@@ -8,8 +8,11 @@ export async function checkTraces({ stage, dice }: View, journal: Journal, cells
   const ofPods = dice.shuffled(
     cells.filter(({ question }) => stage.pods.some(({ witness }) => witness === question[0])),
   );
-  // A trace follows eth0.
-  const sure = ofPods.filter(({ path }) => path !== 'additional interface');
+  // A trace follows eth0. It delivers a virtual IP to the last pod that announced it, which has since removed the address.
+  const virtual = stage.objects
+    .all('IP')
+    .flatMap(({ spec, status }) => (spec?.virtual ? [status?.ipv4, status?.ipv6] : []));
+  const sure = ofPods.filter(({ path, question }) => path !== 'additional interface' && !virtual.includes(question[2]));
   const chosen = [sure.find(({ must }) => must), sure.find(({ may }) => may.length === 0)].flatMap(
     (cell) => cell ?? [],
   );
