@@ -1,6 +1,7 @@
 /** Where a floating address leads, and which Gateway translates it. */
 
 import { isPhysical } from '../../model/addressing/physical.ts';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import {
@@ -21,6 +22,7 @@ import { isSound } from '../addressing/ip-findings.ts';
 import { ipReferences } from '../addressing/ip-references.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
 import { virtualPorts } from '../addressing/virtual-ips.ts';
+import { guestPodAmong, podsOf } from '../addressing/virtual-machines.ts';
 import { type GatewayWay, gatewayWay } from './gateways.ts';
 
 /** The translation of one family. */
@@ -71,7 +73,10 @@ export const floatingWay: Derivation<Inputs, FloatingWay> = {
       return { state: 'closed', finding: noGateway(ip, vpc) };
     // An address that is refused does not reach its target, and takes it out of no Egress.
     if (!isSound(world, key)) return { state: 'unresolved', finding: undefined };
-    if (inner === undefined || !facts) return { state: 'reserved' };
+    if (inner === undefined || !facts) {
+      const finding = machineWithoutIP(world, ip);
+      return finding ? { state: 'closed', finding } : { state: 'reserved' };
+    }
     if (isUnmanaged(subnet)) return { state: 'closed', finding: unmanagedTarget(ip, facts.spec.subnet) };
     const network = world.derive(subnetNetwork, facts.spec.subnet);
     if (!network || vpc === undefined || !isSound(world, inner)) return { state: 'unresolved', finding: undefined };
@@ -118,6 +123,19 @@ function interfaceOf(world: World<Inputs>, ip: IPFacts): string | undefined {
   return ip.spec.target?.kind === 'VirtualMachine'
     ? (named.find((key) => world.get('IP', key)?.bound) ?? named.find((key) => isSound(world, key)) ?? named[0])
     : named.find((key) => world.derive(ipPhase, key) === 'inUse');
+}
+
+/** A running machine has no IP of its own if its Subnet did not permit its namespace to keep addresses. */
+function machineWithoutIP(world: World<Inputs>, { meta: { namespace }, spec }: IPFacts): Finding | undefined {
+  if (spec.target?.kind !== 'VirtualMachine') return undefined;
+  const pod = guestPodAmong(podsOf(world, `${namespace}/${spec.target.name}`));
+  const own = pod && world.get('IP', ipOfPod(world, pod.meta, spec.interface) ?? '');
+  if (!own) return undefined;
+  return {
+    reason: 'RefNotPermitted',
+    refs: [`Subnet/${own.spec.subnet}`],
+    message: `The address of VirtualMachine ${spec.target.name} belongs to its pod, so no floating address can follow the machine. Ask the network admin to permit namespace ${namespace} in spec.allowedNamespaces of Subnet ${own.spec.subnet}, and then restart the machine.`,
+  };
 }
 
 /**
