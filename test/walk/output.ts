@@ -67,6 +67,11 @@ export class Output {
     return folder;
   }
 
+  /** A later fault with the same title may have another cause. */
+  addRepetition(folder: string, when: string, { title, lines }: Fault): void {
+    appendFileSync(join(folder, 'again'), text([`# ${when}: ${title}`, ...lines]));
+  }
+
   writeSteps(file: string, title: string, steps: readonly string[]): void {
     writeFileSync(file, text([`# ${title}`, ...steps]));
   }
