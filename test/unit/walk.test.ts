@@ -50,6 +50,11 @@ describe('the random walk', () => {
 
   it('says what to write instead of a wrong step or variable', () => {
     assert.throws(() => stepsIn('settle\nrestart kubelet'), /line 2, "restart kubelet", is no step.*restart DAEMON/s);
+    assert.throws(() => stepsIn('put Subnett x {}'), /no kind Subnett/);
+    assert.throws(() => stepsIn('put Pod p0 {}'), /Write Pod NAMESPACE.NAME/);
+    assert.throws(() => stepsIn('put VirtualMachine red/vm {nodeName: n9}'), /one of n1, n2, n3/);
+    assert.throws(() => stepsIn('put Vpc red {} with {label: {}}'), /labels or annotations instead of label/);
+    assert.deepEqual(stepsIn('check # why'), ['check']);
     assert.throws(() => optionsFrom({ MINUTES: '20m' }), /MINUTES=20m is not valid.*MINUTES=20/);
     assert.throws(() => optionsFrom({ STEPS: 'nowhere' }), /STEPS=nowhere: .*no such file/);
   });

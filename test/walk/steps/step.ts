@@ -1,7 +1,7 @@
 // The steps of a walk, as lines of text. Every subsequence of a walk can run too, so a failure can be shrunk.
 import { stringify } from 'yaml';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
-import { sources } from '../../../src/model/sources.ts';
+import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { sketch } from '../../support/topology/history.ts';
 import { nodes } from './setting.ts';
 
@@ -43,12 +43,28 @@ const grammar = `A step is one of:
   check [with restarts]
 A daemon is controller, ovn-northd, southbound, agent/NODE or ovn-controller/NODE.`;
 
+function checkId(kind: string, name: string): void {
+  if (!Object.hasOwn(sources, kind)) throw new Error(`There is no kind ${kind}. Write one such as Subnet or Pod.`);
+  const { namespaced } = sources[kind as SourceKind].type;
+  if (namespaced !== name.includes('/')) throw new Error(`Write ${kind} ${namespaced ? 'NAMESPACE/NAME' : 'NAME'}.`);
+}
+
+function objectOf(text: string): ManifestObject {
+  const object = sketch(text);
+  const unknown = Object.keys(object).find((key) => !['kind', 'metadata', 'spec'].includes(key));
+  if (unknown) throw new Error(`Write labels or annotations instead of ${unknown}.`);
+  if (/^(Pod|VirtualMachine)$/.test(object.kind) && !nodes.some((node) => node === object.spec?.nodeName))
+    throw new Error(`Write a nodeName, which is one of ${nodes.join(', ')}.`);
+  return object;
+}
+
 export function parseStep(line: string): Step {
   const [verb, first = '', second = ''] = line.split(' ');
   const id = `${first} ${second}`;
-  const isObject = first in sources && second !== '';
+  const isObject = (verb === 'put' || verb === 'delete') && second !== '';
+  if (isObject) checkId(first, second);
   const state = nodeStates.find((each) => each === second);
-  if (verb === 'put' && isObject) return { verb, id, object: sketch(line.slice('put '.length)) };
+  if (verb === 'put' && isObject) return { verb, id, object: objectOf(line.slice('put '.length)) };
   if (verb === 'delete' && isObject) return { verb, id };
   if (verb === 'node' && state && nodes.some((node) => node === first)) return { verb, node: first, state };
   if (verb === 'pause' && daemons.includes(first) && /^\d+$/.test(second))
@@ -63,8 +79,11 @@ export function parseStep(line: string): Step {
 /** The steps of a file. It may have empty lines, and comments that begin with `#`. */
 export function stepsIn(text: string): readonly string[] {
   return text.split('\n').flatMap((raw, index) => {
-    const line = raw.trim().replace(/\s+/g, ' ');
-    if (line === '' || line.startsWith('#')) return [];
+    const line = raw
+      .replace(/(^|\s)#.*/, '')
+      .trim()
+      .replace(/\s+/g, ' ');
+    if (line === '') return [];
     try {
       parseStep(line);
     } catch (error) {

@@ -7,8 +7,8 @@ import { answeredBy, type View } from './view.ts';
 
 function isPeered(view: View, pod: LivePod, family: Family): boolean {
   const peering = view.stage.objects.get(`VpcPeering ${pod.namespace}-west`);
-  const cidrs = peering?.spec?.cidrs as readonly string[] | undefined;
-  return peering !== undefined && (cidrs === undefined || isIn(cidrs, pod[family]!));
+  const { cidrs, peerCidrs = [] } = (peering?.spec ?? {}) as Partial<Record<string, readonly string[]>>;
+  return isIn(peerCidrs, remote.pod[family]) && (cidrs === undefined || isIn(cidrs, pod[family]!));
 }
 
 export function acrossClusters(view: View, pod: LivePod, family: Family): readonly Cell[] {
