@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { inspect } from '../support/expect/traces.ts';
 import { untilBlocked } from '../support/packets/blocked.ts';
 import { assertReaches, assertSilent, eventually, fetchTcp } from '../support/packets/traffic.ts';
 
@@ -102,8 +103,12 @@ describe('peered Vpcs', function () {
   it('reach what is offered, and no longer when it is withdrawn', async () => {
     await cluster.apply(peering('left', 'right', { peerCidrs: ['10.74.2.128/25'] }));
     await keptOut(left, 'left outside the range');
+    const packet = { pod: 'right', to: left.ipv4!, protocol: 'TCP', port: 8080 } as const;
+    const traced = async () => (await inspect(cluster, [{ namespace: 'peer-right', packet }]))[0]!.answer!;
+    assert.match(await traced(), /reaches .* no reply gets back/);
     await cluster.apply(peering('left', 'right'));
     await reaches(left, 'the range is wide again', 'right\n');
+    assert.doesNotMatch(await traced(), /no reply/);
     // Its range is that of left.
     await cluster.apply(peering('twin', 'right'));
     const twins = 'vpcpeerings.subnetes.io/twin-right';

@@ -25,8 +25,9 @@ export async function checkTraces({ stage, dice }: View, journal: Journal, cells
   journal.count('traces', chosen.length);
   for (const [index, { path, question, must }] of chosen.entries()) {
     const { verdict, answer, conditions } = answers[index]!;
+    const isAnswered = verdict === 'Delivered' && !answer?.includes('no reply gets back');
     // A packet for a foreign address may leave the cluster, and get no answer there.
-    const isRight = verdict === 'Left' ? must || !path.startsWith('egress') : must === (verdict === 'Delivered');
+    const isRight = verdict === 'Left' ? must || !path.startsWith('egress') : must === isAnswered;
     const said = `${verdict}: ${answer ?? conditions?.[0]?.message}`;
     // A trace does not know that nothing listens at a node's port.
     const isAtClosedPort = !must && path === 'NodePort from a pod' && /^front\/\S+ reaches node /.test(answer ?? '');
