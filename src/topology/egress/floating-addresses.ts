@@ -18,7 +18,7 @@ import type { Finding } from '../../model/verdict.ts';
 import { type Family, formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { addressesOf, ipPhase } from '../addressing/ip.ts';
-import { isSound } from '../addressing/ip-findings.ts';
+import { ipFinding, isSound } from '../addressing/ip-findings.ts';
 import { ipReferences } from '../addressing/ip-references.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
 import { virtualPorts } from '../addressing/virtual-ips.ts';
@@ -47,7 +47,7 @@ export type FloatingWay =
     }
   /** It has no target, or the target does not run or has no address that it could lead to. */
   | { readonly state: 'reserved' }
-  /** Its namespace may not use its Subnet, or the Subnet of the target forbids all traffic with the outside. */
+  /** Its namespace may not use its Subnet, or its target can't have a floating address, or has one already. */
   | { readonly state: 'closed'; readonly finding: Finding }
   /** Something is missing. What is in the database stays there. */
   | { readonly state: 'unresolved'; readonly finding: Finding | undefined };
@@ -71,6 +71,9 @@ export const floatingWay: Derivation<Inputs, FloatingWay> = {
     const gateways = vpc !== undefined && subnet?.part ? world.list(gatewaysOfVpc, vpc) : [];
     if (vpc !== undefined && gateways.length > 0 && gateways.every((name) => isWithdrawn(world, name)))
       return { state: 'closed', finding: noGateway(ip, vpc) };
+    // Rows that stayed would lead to the previous target, and later to the next pod with that address.
+    const conflict = ipFinding(world, key);
+    if (conflict?.reason === 'TargetTaken') return { state: 'closed', finding: conflict };
     // An address that is refused does not reach its target, and takes it out of no Egress.
     if (!isSound(world, key)) return { state: 'unresolved', finding: undefined };
     if (inner === undefined || !facts) {
