@@ -379,8 +379,7 @@ export class Line<Inputs extends LineInputs> {
       return;
     }
     if (!result.value.resolved) {
-      this.#hold(owner);
-      if (result.value.isNew) this.#assembly.apply(owner, nothing);
+      this.#hold(owner, result.value.isNew);
       this.#states.waits(owner, (this.#assembly.output(owner)?.rows.length ?? 0) > 0);
       return;
     }
@@ -401,11 +400,12 @@ export class Line<Inputs extends LineInputs> {
     this.#assembly.apply(extra, output);
   }
 
-  /** Keeps the rows that an owner has. After a restart they are read from the database. */
-  #hold(owner: Owner): void {
+  /** Keeps the rows that an owner has, unless they are those of an earlier object of its name. After a restart they are read from the database. */
+  #hold(owner: Owner, isNew = false): void {
     // The rows that it wanted last may not be in the database, or not all of them: then read what is there.
     const known = !this.#unconfirmed.delete(owner) && this.#assembly.output(owner) !== undefined;
-    if (!known) this.#assembly.apply(owner, this.#recall(owner));
+    if (isNew) this.#assembly.apply(owner, nothing);
+    else if (!known) this.#assembly.apply(owner, this.#recall(owner));
   }
 
   #recall(owner: Owner): Output {

@@ -16,8 +16,10 @@ export const nodeBridges: readonly string[] = kernelDatapath ? ['br-int'] : ['br
 
 function chooseKernel(wanted: string | undefined): boolean {
   if (wanted === 'kernel' || wanted === 'userspace') return wanted === 'kernel';
-  if (wanted !== undefined) throw new Error(`DATAPATH=${wanted} is not known; set DATAPATH to kernel or userspace`);
-  return hasKernelModule();
+  if (wanted === undefined) return hasKernelModule();
+  // This runs during an import, where no caller can catch an error.
+  console.error(`DATAPATH=${wanted} is not valid. Write DATAPATH=kernel or DATAPATH=userspace.`);
+  return process.exit(2);
 }
 
 /** The question loads the module if there is one. */
