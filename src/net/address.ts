@@ -6,6 +6,9 @@
 /** Address family, spelled as the status fields of `Subnet` and `IP` spell it. */
 export type Family = 'ipv4' | 'ipv6';
 
+/** Both families. */
+export const bothFamilies: readonly Family[] = ['ipv4', 'ipv6'];
+
 /** One address: its family and its value as an unsigned integer of 32 or 128 bits. */
 export interface Address {
   readonly family: Family;

@@ -134,3 +134,6 @@ export function isWithin(inner: string, outer: string): boolean {
 /** Parses a list of networks, and leaves out the entries that are none. */
 export const parseCidrs = (texts: readonly string[] = []): readonly Cidr[] =>
   texts.flatMap((text) => parseCidr(text) ?? []);
+
+/** Networks in canonical text, without the entries that are none. */
+export const canonicalCidrs = (texts?: readonly string[]): readonly string[] => parseCidrs(texts).map(formatCidr);

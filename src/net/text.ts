@@ -1,7 +1,16 @@
 /** Addresses and networks as text, where nothing needs to be parsed. */
 
+import type { Family } from './address.ts';
+
 /** Whether an address or a network is of IPv6. It does not check that the text is valid. */
 export const isIPv6Text = (text: string): boolean => text.includes(':');
+
+/** The family of an address or a network. It does not check that the text is valid. */
+export const familyOfText = (text: string): Family => (isIPv6Text(text) ? 'ipv6' : 'ipv4');
+
+/** The addresses or networks of one family. */
+export const inFamily = (family: Family, texts: readonly string[]): readonly string[] =>
+  texts.filter((text) => familyOfText(text) === family);
 
 /** `host:port`, with brackets around IPv6. */
 export const hostPort = (host: string, port: number | string): string =>

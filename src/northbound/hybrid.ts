@@ -1,15 +1,10 @@
 /** The sets by which rows name the other side of the hybrid overlay. */
 import type { Uuid } from '../ovsdb/index.ts';
-import { onNode } from './nodes.ts';
 import { groupName, type Northbound, uuidOf } from './rows.ts';
 
 /** The ranges of all connected peers. The shared Subnet owns the set. */
 export const peerRangesSetOf = (northbound: Northbound, subnet: string): Uuid =>
   uuidOf(northbound, 'Address_Set', `Subnet/${subnet}`, 'hybrid');
-
-/** What the pods of a node send to these ranges. */
-export const toPeers = (northbound: Northbound, subnet: string, vpc: string, node: string): string =>
-  `ip4.dst == $${groupName(peerRangesSetOf(northbound, subnet))} && ${onNode(vpc, node)}`;
 
 /** The key of the row with the addresses of a PodSet's pods on foreign nodes. */
 export const foreignMembersKey = (number?: number): string => (number === undefined ? 'foreign' : `foreign/${number}`);

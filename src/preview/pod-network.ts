@@ -12,8 +12,8 @@ import { addressesOf, missingFamilies, predatesSecondFamily } from '../topology/
 import { poolOf } from '../topology/addressing/subnet-pools.ts';
 import { subnetNetwork } from '../topology/addressing/subnets.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
-import { type EgressPath, egressOfInterface } from '../topology/egress/egress-paths.ts';
 import { floatingWay } from '../topology/egress/floating-addresses.ts';
+import { type EgressPath, egressOfInterface } from '../topology/egress-table/paths.ts';
 import { mirrorPlan } from '../topology/mirrors/mirrors.ts';
 import { mirrorOfNode } from '../topology/mirrors/node-mirror.ts';
 import { ipIsolatedBy, isolatedBy, setsOfPod } from '../topology/policies/pod-set-members.ts';
@@ -176,12 +176,12 @@ function floatingOf(world: World<Inputs>, pod: Inputs['Pod'], interfaces: readon
 
 /** `Gateway edge by Egress finance to 203.0.113.0/24`. */
 function pathText({ by, through, gateways, destinations, waiting, service }: EgressPath): string {
+  const to = destinations ? ` to ${destinations.join(', ')}` : '';
   if (through !== 'gateways')
-    return { node: 'Distributed', nothing: 'None', physical: 'the router of its physical network' }[through];
+    return { node: 'Distributed', nothing: 'None', physical: 'the router of its physical network' }[through] + to;
   const cause = { Subnet: '', Egress: ` by Egress ${by.name}`, IP: ` by floating address ${by.name}`.trimEnd() }[
     by.kind
   ];
-  const to = destinations ? ` to ${destinations.join(', ')}` : '';
   const source = service === undefined ? '' : ` with the address of Service ${service}`;
   const dropped = service !== undefined && !gateways.some(({ carries }) => carries) ? ' (dropped now)' : '';
   const state = waiting ? ` once a Gateway ${service === undefined ? 'is ready' : 'serves it'}` : dropped;

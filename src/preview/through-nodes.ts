@@ -5,7 +5,7 @@ import { hasFeature } from '../model/role.ts';
 import type { World } from '../store/store.ts';
 import { hasNodePorts } from '../topology/addressing/join-network.ts';
 import { exposingNodes } from '../topology/addressing/service-links.ts';
-import { egressOfInterface } from '../topology/egress/egress-paths.ts';
+import { egressOfInterface } from '../topology/egress-table/paths.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { unreachableEndpoints } from '../topology/services/service-vpcs.ts';
 import { clientNamespacesOf } from '../topology/services/shared-services.ts';

@@ -4,7 +4,7 @@ import { externalUse } from '../checks/assumed-network.ts';
 import { endOf, type PlacedPod } from '../checks/routes.ts';
 import { familyOf } from '../net/address.ts';
 import type { Simulation } from '../preview/simulation.ts';
-import { checkIsOutside, checkOwnRoutes, isIn, outbound, pathTo, usesNodeGateway } from './verdicts.ts';
+import { checkIsOutside, checkOwnRoutes, outbound, pathTo, usesNodeGateway } from './verdicts.ts';
 
 /** Why a pod does not leave for a destination with the expected address; `undefined` if it does. The text continues "because". */
 export function whyOtherSource(
@@ -20,15 +20,11 @@ export function whyOtherSource(
   checkOwnRoutes(simulation, end, { address: destination });
   const { allowed, reason } = outbound(simulation, pod, destination);
   const path = pathTo(pod, destination);
-  const { by, through, gateways } = path;
+  const { through, gateways } = path;
   if (!allowed || through !== 'gateways') return reason;
   if (usesNodeGateway(simulation.world, path)) return `${reason} with the address of its active node`;
-  const { snatExceptions } = simulation.world.get('Subnet', pod.subnet)!.spec.egress;
-  const sources = gateways
-    .flatMap((each) => (each.carries ? each.sources : []))
-    .filter((each) => familyOf(each) === family);
-  if (sources.length === 0 || (by.kind === 'Subnet' && isIn(snatExceptions, destination)))
-    return `${reason} without SNAT to an address of the Gateway`;
+  const sources = gateways.flatMap((each) => (each.carries ? each.sources : []));
+  if (sources.length === 0) return `${reason} without SNAT to an address of the Gateway`;
   // The cluster may allocate another address than the simulation did.
   const written = new Set(model.objects.flatMap(({ object }) => externalUse(object)?.addresses ?? []));
   if (!sources.every((source) => written.has(source)))

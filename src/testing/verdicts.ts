@@ -10,9 +10,10 @@ import { type Party, policyVerdict } from '../preview/policy-verdict.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { hasNodePorts } from '../topology/addressing/join-network.ts';
 import { acceptedSubnetsOf } from '../topology/addressing/subnets.ts';
-import type { EgressPath } from '../topology/egress/egress-paths.ts';
 import { gatewayWay } from '../topology/egress/gateways.ts';
 import { closedUdpPorts, whyClosed } from '../topology/egress/open-destinations.ts';
+import type { EgressPath } from '../topology/egress-table/paths.ts';
+import { pathTowards } from '../topology/egress-table/paths.ts';
 import { platformVpcAt } from '../topology/platform-access/ranges.ts';
 import { isRoutedForPlatform } from '../topology/platform-access/reach.ts';
 import { holds } from '../topology/services/pool-selection.ts';
@@ -174,8 +175,7 @@ function routeVerdict(simulation: Simulation, from: End, to: End, traffic: Traff
 }
 
 /** The path that a pod's packets take to a host outside. */
-export const pathTo = ({ egressPaths }: PlacedPod, address: string): EgressPath =>
-  egressPaths.find(({ destinations }) => !destinations || isIn(destinations, address))!;
+export const pathTo = ({ egressPaths }: PlacedPod, address: string): EgressPath => pathTowards(egressPaths, address)!;
 
 /** Whether a path leads through a Gateway that has the address of its active node. */
 export const usesNodeGateway = (world: Simulation['world'], { gateways }: EgressPath): boolean =>

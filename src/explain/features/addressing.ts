@@ -4,7 +4,7 @@ import type { Subnet } from '../../api/index.ts';
 import { partKinds, partsOfKind } from '../../model/vpc-claims.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
-import { egressOfSubnet } from '../../topology/egress/egress-paths.ts';
+import { pathsOfSubnet } from '../../topology/egress-table/paths.ts';
 import { peersOf } from '../../topology/peerings/peerings.ts';
 import { addressReport } from '../address-report.ts';
 import { idsOf } from '../causes.ts';
@@ -47,7 +47,7 @@ function subnetEntry(
   });
   const empty = { used: '0', total: '0' };
   const written = spec.cidrs.map((cidr) => [parseCidr(cidr)?.family ?? 'ipv4', empty]);
-  const path = world.derive(egressOfSubnet, metadata.name);
+  const path = world.derive(pathsOfSubnet, metadata.name).at(-1)!;
   return {
     name: metadata.name,
     type: spec.type,

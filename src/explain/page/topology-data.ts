@@ -4,7 +4,7 @@ import type { Gateway, Subnet } from '../../api/index.ts';
 import type { Severity } from '../../api/reason-lookup.ts';
 import type { HybridState } from '../../model/hybrid/hybrid-facts.ts';
 import type { PeerEntry } from '../../preview/bgp.ts';
-import type { EgressPath } from '../../topology/egress/egress-paths.ts';
+import type { EgressPath } from '../../topology/egress-table/paths.ts';
 import type { ClusterEntry } from '../clusters.ts';
 import type { TrafficMap } from './map-data.ts';
 

@@ -10,7 +10,7 @@ import { formatAddress } from '../../net/address.ts';
 import { addressesOf, missingFamilies, predatesSecondFamily } from '../../topology/addressing/ip.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
-import { type EgressPath, egressOfInterface } from '../../topology/egress/egress-paths.ts';
+import { type EgressPath, egressOfInterface } from '../../topology/egress-table/paths.ts';
 import type { Cluster } from '../feature-view.ts';
 import { problemIn } from './problems.ts';
 import type { PodEntry, WorkloadEntry } from './topology-data.ts';

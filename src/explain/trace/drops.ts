@@ -4,10 +4,12 @@ import { parseAddress } from '../../net/address.ts';
 import { isInRanges, overlaps } from '../../net/cidr.ts';
 import { parseLooseCidr } from '../../net/loose.ts';
 import { privateRanges } from '../../net/private-ranges.ts';
+import { familyOfText } from '../../net/text.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
 import { portText } from '../../preview/words.ts';
 import { ipPhase } from '../../topology/addressing/ip.ts';
-import { policyRouteAt, routerPriority } from '../../topology/egress/priorities.ts';
+import { routerPriority } from '../../topology/egress/priorities.ts';
+import { originOfPriority } from '../../topology/egress-table/policy-routes.ts';
 import { remotePeeringsOf } from '../../topology/peerings/peerings.ts';
 import { ipIsolatedBy } from '../../topology/policies/pod-set-members.ts';
 import { openPortsOf } from '../../topology/policies/subnet-isolation.ts';
@@ -172,7 +174,7 @@ function unserved(story: Story): Ending {
   return plain(`Refused by ${name}: it has no ready endpoint${where}.`, by);
 }
 
-function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipeline }: Step): Ending {
+function byRouter({ world, names, packet, rows }: Story, { stage, priority: written, pipeline }: Step): Ending {
   const [kind, name = ''] = (rows.datapath(pipeline.datapath) ?? '').split('/');
   if (kind === 'peering') {
     const text = `Dropped by ${names.of('VpcPeering', name)}: it lets packets pass only between its cidrs and its peerCidrs, and this one goes from ${packet.from.address} to ${packet.to.address}.`;
@@ -186,9 +188,10 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipe
     ? ' If that address is in another Vpc, connect the two Vpcs with a VpcPeering.'
     : '';
   if (stage === 'lr_in_policy') {
-    const route = policyRouteAt(priority);
-    if (route !== undefined)
-      return plain(`Dropped by ${router}: its policy route with priority ${route} says so.`, [owner]);
+    const priority =
+      kind === 'gateway' ? written : originOfPriority(world, name, familyOfText(packet.to.address), written);
+    if (typeof priority === 'object')
+      return plain(`Dropped by ${router}: its policy route with priority ${priority.priority} says so.`, [owner]);
     if (priority === routerPriority.unserved)
       return plain(`Dropped by ${router}: no Service answers at ${receiver}.`, [owner]);
     if (priority === routerPriority.serviceRanges)

@@ -13,7 +13,7 @@ import { getOrCreate } from '../../store/get-or-create.ts';
 import { addressesOf } from '../../topology/addressing/ip.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
-import { egressOfInterface } from '../../topology/egress/egress-paths.ts';
+import { egressOfInterface } from '../../topology/egress-table/paths.ts';
 import { reachesPeer } from '../../topology/peerings/peerings.ts';
 import { isRoutedForPlatform } from '../../topology/platform-access/reach.ts';
 import { isPortOpen, openPortsOf } from '../../topology/policies/subnet-isolation.ts';

@@ -8,10 +8,10 @@ import { familyName } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { acceptedSubnetsOf, subnetNetwork } from '../../topology/addressing/subnets.ts';
-import { visibleAddress } from '../../topology/egress/carriers.ts';
 import { type EgressWay, egressWay } from '../../topology/egress/egress-gateways.ts';
 import { carriersTrouble } from '../../topology/egress/gateway-health.ts';
 import { type PodCount, podsOfEgress } from '../../topology/egress/selected-pods.ts';
+import { visibleAddresses } from '../../topology/egress/snat.ts';
 import { withUnservedPods } from '../../topology/hybrid/unserved-pods.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
@@ -55,10 +55,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
 
 /** The addresses of the carriers; while there are none, those of all its Gateways. */
 function addressesOf({ spec }: Inputs['Egress'], { carriers, gateways }: EgressWay): readonly string[] {
-  if (spec.snat === 'Disabled') return [];
-  const all = (carriers.length > 0 ? carriers : gateways).flatMap((gateway) =>
-    (['ipv4', 'ipv6'] as const).flatMap((family) => visibleAddress(gateway, family, spec.snatAddresses) ?? []),
-  );
+  const all = (carriers.length > 0 ? carriers : gateways).flatMap((gateway) => visibleAddresses(spec, gateway));
   return [...new Set(all)];
 }
 

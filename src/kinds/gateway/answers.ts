@@ -4,18 +4,15 @@
  */
 
 import type { Inputs } from '../../model/facts.ts';
-import { type Family, familyOf, formatAddress } from '../../net/address.ts';
-import { answersOf, towards } from '../../northbound/egress-matches.ts';
+import { familyOf } from '../../net/address.ts';
+import { egressTableRows, matchOf, towards } from '../../northbound/egress-table.ts';
 import {
-  answeringPodsOf,
-  floatingPodsOf,
   gatewayBalancersOf,
   gatewayRouterOf,
   groupName,
   ipOf,
   map,
   type Northbound,
-  routerOf,
   row,
   uuidOf,
 } from '../../northbound/rows.ts';
@@ -23,9 +20,11 @@ import type { Uuid } from '../../ovsdb/index.ts';
 import type { Row } from '../../reconcile/output.ts';
 import { stampName } from '../../reconcile/ownership.ts';
 import type { World } from '../../store/store.ts';
+import { matchesNat } from '../../topology/egress/carriers.ts';
 import { everything } from '../../topology/egress/egress.ts';
 import type { GatewayWay } from '../../topology/egress/gateways.ts';
-import { natPriority, routerPriority } from '../../topology/egress/priorities.ts';
+import { natPriority } from '../../topology/egress/priorities.ts';
+import { fromEndpoints, gatewayRules } from '../../topology/egress-table/gateway-rules.ts';
 import { type AnswerPort, answerPorts } from '../../topology/services/gateway-endpoints.ts';
 import { servicesOfGateway } from '../../topology/services/gateway-services.ts';
 import { partlyHidden } from '../../topology/services/hidden-endpoints.ts';
@@ -37,22 +36,25 @@ import { partlyHidden } from '../../topology/services/hidden-endpoints.ts';
 export function answerRows(context: Northbound, world: World<Inputs>, way: GatewayWay): readonly Row[] {
   const { name } = way;
   const owner = `Gateway/${name}`;
-  const matches = world.get('Database', 'northbound')?.features?.includes('nat-match') === true;
+  const group = (key: string): Row => {
+    const columns = {
+      name: groupName(uuidOf(context, 'Port_Group', owner, key)),
+      external_ids: map({ gateway: name }),
+    };
+    return row(context, 'Port_Group', owner, key, columns);
+  };
   return [
     ...(world.derive(servicesOfGateway, name).length > 0
       ? [row(context, 'Load_Balancer_Group', owner, '', { name: stampName(context.installation, owner) })]
       : []),
-    ...back(context, way, 'floating', floatingPodsOf(context, name), routerPriority.floating),
-    ...world.derive(answerPorts, name).flatMap((answer) => {
-      const { protocol, port } = answer;
-      const pods = answeringPodsOf(context, name, protocol, port);
-      return [
-        ...back(context, way, `answers/${protocol}/${port}`, pods, routerPriority.answers, (family) =>
-          answersOf(context, name, answer, family),
-        ),
-        ...(matches ? questionRows(context, world, way, answer) : []),
-      ];
-    }),
+    group('floating'),
+    ...world
+      .derive(answerPorts, name)
+      .flatMap((answer) => [
+        group(`answers/${answer.protocol}/${answer.port}`),
+        ...(matchesNat(world) ? questionRows(context, world, way, answer) : []),
+      ]),
+    ...egressTableRows(context, owner, way.vpc, gatewayRules(world, way)),
   ];
 }
 
@@ -60,35 +62,9 @@ export function answerRows(context: Northbound, world: World<Inputs>, way: Gatew
 export const balancersOf = (context: Northbound, world: World<Inputs>, gateway: string): ReadonlySet<Uuid> =>
   new Set(world.derive(servicesOfGateway, gateway).length > 0 ? [gatewayBalancersOf(context, gateway)] : []);
 
-/** A port group, and for each family the policy that sends what its pods say to the Gateway. */
-function back(
-  context: Northbound,
-  { name, vpc, transit }: GatewayWay,
-  key: string,
-  pods: Uuid,
-  priority: number,
-  matchOf = (family: Family): string => sourceIs(pods, family),
-): readonly Row[] {
-  const owner = `Gateway/${name}`;
-  return [
-    row(context, 'Port_Group', owner, key, { name: groupName(pods), external_ids: map({ gateway: name }) }),
-    ...transit.map(({ family, gateway }) => {
-      const columns = {
-        priority,
-        match: matchOf(family),
-        action: 'reroute',
-        nexthops: new Set([formatAddress(gateway)]),
-      };
-      return row(context, 'Logical_Router_Policy', owner, `${key}/${family}`, columns, routerOf(context, vpc));
-    }),
-  ];
-}
-
-const sourceIs = (pods: Uuid, family: Family): string => `${ipOf(family)}.src == $${groupName(pods)}_${ipOf(family)}`;
-
 /**
- * A server can also ask from the port on which it serves (DNS, NTP, SIP). Its question takes the way of the answers, so
- * it needs an address for which answers come back, unless the pod keeps its own.
+ * A server can also send requests from the port on which it serves (DNS, NTP, SIP). They take the path of its replies, so they need SNAT to an
+ * address of this Gateway, unless the pod keeps its own address.
  */
 function questionRows(
   context: Northbound,
@@ -112,7 +88,7 @@ function questionRows(
       return row(context, 'NAT', owner, key, columns, gatewayRouterOf(context, name));
     };
     const groups = world.derive(partlyHidden, name).get(port);
-    if (!groups) return [nat(`answers/${port}`, answersOf(context, name, answer, family))];
+    if (!groups) return [nat(`answers/${port}`, matchOf(context, { family, ...fromEndpoints(name, answer) }))];
     return groups.flatMap((group) => {
       const key = `answers/${port}${group.key}`;
       const set = groupName(uuidOf(context, 'Address_Set', owner, key));

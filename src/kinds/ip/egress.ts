@@ -3,20 +3,21 @@
  * group, it also has rows of its own at the Gateways. Their logical_ip is longer than the Subnet's, so OVN prefers them.
  */
 
-import type { Inputs, IPFacts } from '../../model/facts.ts';
+import type { Inputs } from '../../model/facts.ts';
 import { type Address, formatAddress } from '../../net/address.ts';
-import { destinationsOf, egressGroupOf } from '../../northbound/egress-matches.ts';
+import { canonicalCidrs } from '../../net/cidr.ts';
+import { inFamily } from '../../net/text.ts';
+import { egressGroupOf } from '../../northbound/egress-table.ts';
 import { gatewayRouterOf, groupName, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Contribution, Row } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { addressesOf } from '../../topology/addressing/ip.ts';
-import type { SubnetNetwork } from '../../topology/addressing/subnets.ts';
 import { candidatesOf } from '../../topology/addressing/virtual-ips.ts';
-import { matchesNat, sourceAddress } from '../../topology/egress/carriers.ts';
+import { matchesNat } from '../../topology/egress/carriers.ts';
 import { egressWay, presentCarriers } from '../../topology/egress/egress-gateways.ts';
-import { floatingGateway } from '../../topology/egress/floating-addresses.ts';
+import { withoutFloating } from '../../topology/egress/floating-addresses.ts';
 import type { GatewayWay } from '../../topology/egress/gateways.ts';
 import { egressesOfIP, egressesOfVpc } from '../../topology/egress/selected-pods.ts';
+import { snatAddress } from '../../topology/egress/snat.ts';
 
 const hasEgresses: Derivation<Inputs, boolean> = {
   name: 'hasEgresses',
@@ -28,7 +29,7 @@ function egressesOf(world: World<Inputs>, key: string, vpc: string | undefined):
   if (vpc === undefined || !world.derive(hasEgresses, vpc)) return [];
   if (!world.get('IP', key)?.spec.virtual) return world.derive(egressesOfIP, key).joined;
   // A floating address applies first, as for a pod.
-  if (floatingGateway(world, key) !== undefined) return [];
+  if (withoutFloating(world, key).length === 0) return [];
   return [...new Set(world.derive(candidatesOf, key).flatMap((each) => world.derive(egressesOfIP, each).joined))];
 }
 
@@ -65,18 +66,17 @@ export function egressNatRows(
   context: Northbound,
   world: World<Inputs>,
   key: string,
-  ip: IPFacts,
-  network: SubnetNetwork,
+  vpc: string | undefined,
 ): readonly Row[] {
-  const egresses = egressesOf(world, key, network.vpc);
+  const egresses = egressesOf(world, key, vpc);
   if (egresses.length === 0 || matchesNat(world)) return [];
   return egresses.flatMap((name) => {
     const egress = world.get('Egress', name)!;
     const { spec } = egress;
     const way = world.derive(egressWay, name);
-    if (spec.snat === 'Disabled' || !way || way.state === 'waiting') return [];
+    if (!way || way.state === 'waiting') return [];
     const gateways = way.state === 'held' ? presentCarriers(world, egress, way) : way.gateways;
-    return addressesOf(ip, network).flatMap((address) => natRows(context, key, name, spec, gateways, address));
+    return withoutFloating(world, key).flatMap((address) => natRows(context, key, name, spec, gateways, address));
   });
 }
 
@@ -89,12 +89,12 @@ function natRows(
   address: Address,
 ): readonly Row[] {
   const { family } = address;
-  const destinations = destinationsOf(spec, family);
+  const destinations = inFamily(family, canonicalCidrs(spec.destinations));
   if (spec.destinations && destinations.length === 0) return [];
   const set = `egress/${name}/${family}`;
   const limited = destinations.length > 0 ? uuidOf(context, 'Address_Set', `IP/${key}`, set) : undefined;
   const rows = gateways.flatMap((gateway) => {
-    const source = sourceAddress(gateway, family, spec.snatAddresses);
+    const source = snatAddress(spec, gateway.addresses, family);
     if (source === undefined) return [];
     const columns = {
       type: 'snat',

@@ -12,6 +12,7 @@ import { verdict } from '../../model/verdict.ts';
 import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { hairpinAddresses } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
+import { egressTableRows } from '../../northbound/egress-table.ts';
 import { floatingSides, rateRows } from '../../northbound/outside-rates.ts';
 import {
   floatingPodsOf,
@@ -33,6 +34,7 @@ import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { floatingWay, type Translated } from '../../topology/egress/floating-addresses.ts';
 import { gatewayTrouble } from '../../topology/egress/gateway-health.ts';
 import { natPriority } from '../../topology/egress/priorities.ts';
+import { floatingRules } from '../../topology/egress-table/gateway-rules.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { translatingNode } from '../../topology/services/distributed-addresses.ts';
 import type { Report } from '../kind.ts';
@@ -71,12 +73,19 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
     const columns = { type: 'dnat_and_snat', external_ip: outside, logical_ip: inside, ...which, ...place };
     return row(context, 'NAT', owner, `${gateway.name}/${family}`, columns, gatewayRouterOf(context, gateway.name));
   });
+  const membership = {
+    table: 'Port_Group',
+    row: floatingPodsOf(context, gateway.name),
+    column: 'ports',
+    element: uuidOf(context, 'Logical_Switch_Port', `IP/${way.ip}`),
+  };
   return {
     resolved: true,
     output: {
       rows: [
         balancer,
         ...rules,
+        ...egressTableRows(context, owner, vpc, floatingRules(world, key)),
         ...rateRows(context, world, { owner, subnet, qos, sides: floatingSides(translations) }),
       ],
       contributions: [
@@ -87,12 +96,8 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
           column: 'load_balancer',
           element: balancer.uuid,
         })),
-        {
-          table: 'Port_Group',
-          row: floatingPodsOf(context, gateway.name),
-          column: 'ports',
-          element: uuidOf(context, 'Logical_Switch_Port', `IP/${way.ip}`),
-        },
+        // The Gateway's rules for its group take both families.
+        ...(way.isPartial ? [] : [membership]),
       ],
     },
   };

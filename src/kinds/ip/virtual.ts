@@ -49,7 +49,7 @@ export function virtualRows(context: Northbound, world: World<Inputs>, key: stri
           return row(context, 'Logical_Switch_Port', `IP/${key}`, index === 0 ? '' : 'second', columns, logicalSwitch);
         }),
         ...vrrpRows(context, world, key, network, candidates),
-        ...egressNatRows(context, world, key, ip, network),
+        ...egressNatRows(context, world, key, network.vpc),
       ],
       contributions: [
         ...egressGroups(context, world, key, network.vpc),

@@ -5,7 +5,7 @@
  */
 import type { Inputs } from '../../model/facts.ts';
 import { familyOf } from '../../net/address.ts';
-import { towards } from '../../northbound/egress-matches.ts';
+import { towards } from '../../northbound/egress-table.ts';
 import { gatewayRouterOf, groupName, ipOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';

@@ -1,43 +1,27 @@
-/** How the hosts behind the pods of a Subnet leave: policies in the Vpc's router, and rows at each Gateway of the Subnet. */
+/** The rows at a Subnet's Gateways for the hosts behind its pods. */
 
 import type { Inputs } from '../../model/facts.ts';
 import { formatAddress } from '../../net/address.ts';
-import { forwardedFrom } from '../../northbound/egress-matches.ts';
 import { gatewaySwitchPortName } from '../../northbound/names.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
-import { gatewayRouterOf, ipOf, type Northbound, routerOf, row, switchOf } from '../../northbound/rows.ts';
+import { gatewayRouterOf, ipOf, type Northbound, row, switchOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { nexthopsOf, sourceAddress } from '../../topology/egress/carriers.ts';
-import type { SubnetEgress } from '../../topology/egress/egress.ts';
 import { type ForwardedHosts, forwardedHostsOf } from '../../topology/egress/forwarded-hosts.ts';
 import type { GatewayWay } from '../../topology/egress/gateways.ts';
-import { routerPriority } from '../../topology/egress/priorities.ts';
+import { snatAddress } from '../../topology/egress/snat.ts';
 
 /** The rows; none unless the Subnet has the next hop of a route with `forwarding`. */
 export function forwardedRows(
   context: Northbound,
   world: World<Inputs>,
   subnet: Inputs['Subnet'],
-  egress: SubnetEgress,
+  gateways: readonly GatewayWay[],
 ): readonly Row[] {
-  const { name } = subnet.meta;
-  return world.derive(forwardedHostsOf, name).flatMap((hosts) => {
-    const { family, leaving, staying } = hosts;
-    const policy = (action: string, networks: readonly string[], more: Row['columns']): Row => {
-      const columns = { ...more, action, match: forwardedFrom(name, family, networks) };
-      const router = routerOf(context, subnet.spec.vpc!);
-      return row(context, 'Logical_Router_Policy', `Subnet/${name}`, `hosts/${action}/${family}`, columns, router);
-    };
-    const stay = policy('drop', [...leaving, ...staying], { priority: routerPriority.stay });
-    if (leaving.length === 0) return [stay];
-    const nexthops = new Set(nexthopsOf(egress, family));
-    return [
-      stay,
-      ...(nexthops.size > 0 ? [policy('reroute', leaving, { priority: routerPriority.gateways, nexthops })] : []),
-      ...egress.gateways.flatMap((way) => gatewayRows(context, world, subnet, hosts, way)),
-    ];
-  });
+  return world
+    .derive(forwardedHostsOf, subnet.meta.name)
+    .filter(({ leaving }) => leaving.length > 0)
+    .flatMap((hosts) => gateways.flatMap((way) => gatewayRows(context, world, subnet, hosts, way)));
 }
 
 function gatewayRows(
@@ -60,7 +44,7 @@ function gatewayRows(
   const drop = { ...aclPlaces.physicalGuard, direction: 'from-lport', action: 'drop', match };
   const outside = switchOf(context, world.get('Gateway', way.name)!.spec.external.subnet);
   const guard = row(context, 'ACL', owner, `${key}/${family}`, drop, outside);
-  const address = sourceAddress(way, family, egress.snatAddresses);
+  const address = snatAddress(egress, way.addresses, family);
   if (address === undefined) return [guard];
   // Translated answers need no route back, and a route would let others in.
   const nat = (text: string): Row =>

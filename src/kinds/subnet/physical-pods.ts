@@ -5,12 +5,13 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { physicalPodsPortName } from '../../model/port-names.ts';
-import { familyOf, formatAddress } from '../../net/address.ts';
-import { asNetwork } from '../../net/text.ts';
+import { formatAddress } from '../../net/address.ts';
+import { asNetwork, inFamily } from '../../net/text.ts';
 import { balancerGroupsOfPods } from '../../northbound/balancers.ts';
 import { dhcpRows } from '../../northbound/dhcp.ts';
+import { egressTableRows } from '../../northbound/egress-table.ts';
 import { podSwitchName, routerPortName, switchPortName } from '../../northbound/names.ts';
-import { onNode, switchesOf } from '../../northbound/nodes.ts';
+import { switchesOf } from '../../northbound/nodes.ts';
 import { observed, undecidedRows } from '../../northbound/observed.ts';
 import { checkedMtuIn, sizeCheck } from '../../northbound/path-mtu.ts';
 import { physicalPodSwitchOf, physicalPodsOf } from '../../northbound/pod-switch.ts';
@@ -30,12 +31,11 @@ import { unservedRows } from '../../northbound/unhandled-service-ips.ts';
 import type { Contribution, Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
-import { nodeAddresses, nodePortsIn } from '../../topology/addressing/physical-nodes.ts';
+import { nodeAddresses } from '../../topology/addressing/physical-nodes.ts';
 import { type PhysicalRouterPort, physicalRouterPort } from '../../topology/addressing/physical-subnets.ts';
 import type { SubnetNetwork } from '../../topology/addressing/subnets.ts';
-import { hasWayOut } from '../../topology/egress/egress.ts';
-import { routerPriority } from '../../topology/egress/priorities.ts';
 import { nodesThroughVpc, overlayMtu, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
+import { subnetRules } from '../../topology/egress-table/subnet-rules.ts';
 import { throughTunnels } from '../../topology/encryption/state.ts';
 import { unservedCidrs } from '../../topology/services/cluster-services.ts';
 import { doorAddresses } from '../../topology/services/node-doors.ts';
@@ -88,8 +88,7 @@ export function physicalPodRows(
       ...sourceRangeRows(context, network, world.derive(guardedServices, vpc), pods),
     ]),
     ...undecidedRows(context, world, network, pods),
-    ...groupRows(context, world, network, vpc),
-    ...nodeRows(context, world, network, vpc),
+    ...egressRows(context, world, name, vpc),
     ...nodeAnswerRows(context, world, network, vpc),
     ...dhcpRows(context, subnet.spec, network, { ...port, ranges: rangesIntoVpc(world, vpc, name) }),
   ];
@@ -172,68 +171,21 @@ function guardRows(context: Northbound, name: string, port: PhysicalRouterPort):
   ];
 }
 
-/**
- * The group of the pods, and the policies that keep traffic to them inside the Vpc. They match the pods and not the
- * range: other hosts there don't know the way back to the Vpc, so they are reached as all that is outside.
- */
-function groupRows(
-  context: Northbound,
-  world: World<Inputs>,
-  { name, families }: SubnetNetwork,
-  vpc: string,
-): readonly Row[] {
+/** The Subnet's rules in the egress table, and the sets that they name. */
+function egressRows(context: Northbound, world: World<Inputs>, name: string, vpc: string): readonly Row[] {
   const owner = `Subnet/${name}`;
-  const group = groupName(physicalPodsOf(context, name));
-  const policies = world.derive(hasWayOut, vpc) ? families : [];
-  return [
-    row(context, 'Port_Group', owner, 'pods', { name: group, external_ids: map({ subnet: name }) }),
-    ...policies.map(({ family }) => {
-      const match = `${ipOf(family)}.dst == $${group}_${ipOf(family)}`;
-      const columns = { priority: routerPriority.local, match, action: 'allow' };
-      return row(context, 'Logical_Router_Policy', owner, `local/${family}`, columns, routerOf(context, vpc));
-    }),
-  ];
-}
-
-/**
- * Sends what pods want of nodes through their own node, which hides their addresses. Another node has no route to them
- * in the Vpc, so its answer would take the way of the physical network, if there is one.
- */
-function nodeRows(
-  context: Northbound,
-  world: World<Inputs>,
-  { name, families }: SubnetNetwork,
-  vpc: string,
-): readonly Row[] {
-  const owner = `Subnet/${name}`;
-  const ports = world.derive(nodePortsIn, vpc);
-  return families.flatMap(({ family, text }) => {
-    const ip = ipOf(family);
-    const own = ports.flatMap(({ node, addresses }) => {
-      const nexthop = addresses.find((address) => address.family === family);
-      return nexthop ? [{ node, nexthop: formatAddress(nexthop) }] : [];
-    });
-    const known = world.derive(nodeAddresses, '').filter((address) => familyOf(address) === family);
-    if (own.length === 0 || known.length === 0) return [];
+  const rules = subnetRules(world, name);
+  const labels = { external_ids: map({ subnet: name }) };
+  const nodeSets = [...new Set(rules.flatMap(({ family, node }) => (node ? family : [])))].map((family) => {
     const set = groupName(uuidOf(context, 'Address_Set', owner, `nodes/${family}`));
-    return [
-      row(context, 'Address_Set', owner, `nodes/${family}`, {
-        name: set,
-        addresses: new Set(known),
-        external_ids: map({ subnet: name }),
-      }),
-      ...own.map(({ node, nexthop }) => {
-        const match = `${onNode(vpc, node)} && ${ip}.src == ${text} && ${ip}.dst == $${set}`;
-        const columns = {
-          priority: routerPriority.nodeClients,
-          match,
-          action: 'reroute',
-          nexthops: new Set([nexthop]),
-        };
-        return row(context, 'Logical_Router_Policy', owner, `node/${node}/${family}`, columns, routerOf(context, vpc));
-      }),
-    ];
+    const addresses = new Set(inFamily(family, world.derive(nodeAddresses, '')));
+    return row(context, 'Address_Set', owner, `nodes/${family}`, { name: set, addresses, ...labels });
   });
+  return [
+    row(context, 'Port_Group', owner, 'pods', { name: groupName(physicalPodsOf(context, name)), ...labels }),
+    ...nodeSets,
+    ...egressTableRows(context, owner, vpc, rules),
+  ];
 }
 
 /**

@@ -8,12 +8,13 @@ import { type Family, parseAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr } from '../../net/cidr.ts';
 import { borderAddress } from '../../net/cluster-link.ts';
 import { macOf } from '../../net/mac.ts';
+import { egressTableRows } from '../../northbound/egress-table.ts';
 import { ipOf, map, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { type ClusterLink, clusterLink, groupMembers } from '../../topology/clusters/links.ts';
-import { hasWayOut } from '../../topology/egress/egress.ts';
-import { borderRouterPriority, routerPriority } from '../../topology/egress/priorities.ts';
+import { borderRouterPriority } from '../../topology/egress/priorities.ts';
+import { remotePeeringRules } from '../../topology/egress-table/peering-rules.ts';
 import type { RemotePeering } from '../../topology/peerings/remote.ts';
 
 const families = ['ipv4', 'ipv6'] as const;
@@ -37,21 +38,9 @@ export function borderRows(context: Northbound, world: World<Inputs>, peering: R
     return row(context, 'Logical_Router_Static_Route', owner, `vpc/${formatCidr(cidr)}`, columns, router);
   });
   if (!link) return routes;
-  // Where there is a way out, the policies of egress would take these packets.
-  const policies = (world.derive(hasWayOut, peering.vpc) ? families : []).flatMap((family) => {
-    const networks = textsOf(peering.peerCidrs, family);
-    const columns = {
-      priority: routerPriority.local,
-      match: `${ipOf(family)}.dst == ${setOf(networks)}`,
-      action: 'allow',
-    };
-    return networks.length === 0
-      ? []
-      : [row(context, 'Logical_Router_Policy', owner, `vpc/${family}`, columns, router)];
-  });
   return [
     ...routes,
-    ...policies,
+    ...egressTableRows(context, owner, peering.vpc, remotePeeringRules(world, peering)),
     ...portRows(context, link),
     ...families.flatMap((family) => forwardingRows(context, link, family)),
     ...switchRows(context, peering),

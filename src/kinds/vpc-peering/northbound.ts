@@ -1,17 +1,16 @@
 /** A VpcPeering in OVN_Northbound: a port in each router, each the other's peer, and routes to what the other side offers. */
 import type { Inputs } from '../../model/facts.ts';
-import { type Family, parseAddress } from '../../net/address.ts';
+import { parseAddress } from '../../net/address.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import { macOf } from '../../net/mac.ts';
-import { ipOf, type Northbound, routerOf, row } from '../../northbound/rows.ts';
+import { egressTableRows } from '../../northbound/egress-table.ts';
+import { type Northbound, routerOf, row } from '../../northbound/rows.ts';
 import { nothing, type Row, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
-import { hasWayOut } from '../../topology/egress/egress.ts';
-import { routerPriority } from '../../topology/egress/priorities.ts';
+import { peeringRules, withoutRoute } from '../../topology/egress-table/peering-rules.ts';
 import { type PeeringSide, peering, remotePeering } from '../../topology/peerings/peerings.ts';
 import { borderRows } from './border-rows.ts';
-import { physicalPodRows } from './physical-pods.ts';
 
 /** The rows of one peering. */
 export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {
@@ -50,23 +49,16 @@ function sideRows(
     mac: macOf(parseAddress(own.address.ipv4)!),
     networks: new Set([`${own.address.ipv4}/30`, `${own.address.ipv6}/126`]),
   };
-  const routes = other.routed.map((cidr) => {
+  // OVN applies policies only to packets that have a route.
+  const physical = other.physical.flatMap(({ range }) => (withoutRoute(world, own.vpc, range).length > 0 ? range : []));
+  const routes = [...other.routed, ...physical].map((cidr) => {
     const text = formatCidr(cidr);
     const columns = { ip_prefix: text, nexthop: other.address[cidr.family], policy: 'dst-ip' };
     return row(context, 'Logical_Router_Static_Route', owner, `${own.vpc}/${text}`, columns, router);
   });
-  const policies = (['ipv4', 'ipv6'] as const).flatMap((family: Family) => {
-    const networks = other.routed.filter((cidr) => cidr.family === family).map(formatCidr);
-    if (networks.length === 0) return [];
-    const match = `${ipOf(family)}.dst == {${networks.join(', ')}}`;
-    const columns = { priority: routerPriority.local, match, action: 'allow' };
-    return [row(context, 'Logical_Router_Policy', owner, `${own.vpc}/${family}`, columns, router)];
-  });
   return [
     row(context, 'Logical_Router_Port', owner, own.vpc, port, router),
     ...routes,
-    ...physicalPodRows(context, world, owner, own, other),
-    // Where there is a way out, the policies of egress would take these packets.
-    ...(world.derive(hasWayOut, own.vpc) ? policies : []),
+    ...egressTableRows(context, owner, own.vpc, peeringRules(world, own, other)),
   ];
 }

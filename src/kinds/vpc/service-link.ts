@@ -5,14 +5,13 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { serviceLinkPortName } from '../../model/port-names.ts';
-import { parseCidr } from '../../net/cidr.ts';
 import { clientAliasRouter, sharedRelayAddresses } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
 import { chassisOfNode } from '../../node/attachments/node-attachments.ts';
 import { relayGroupOf } from '../../northbound/balancers.ts';
 import { serviceLinkSwitchName } from '../../northbound/names.ts';
 import { sizeCheckTowardsNodes } from '../../northbound/path-mtu.ts';
-import { ipOf, loadBalancerGroupOf, map, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
+import { loadBalancerGroupOf, map, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
 import { unservedRows } from '../../northbound/unhandled-service-ips.ts';
 import type { Row } from '../../reconcile/output.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
@@ -21,11 +20,8 @@ import {
   hasServiceLink,
   serviceLinkCidrs,
   serviceLinkPorts,
-  serviceLinkRanges,
   serviceLinkRouter,
 } from '../../topology/addressing/service-links.ts';
-import { hasWayOut } from '../../topology/egress/egress.ts';
-import { routerPriority } from '../../topology/egress/priorities.ts';
 import { canShare, offeredServices, servicesInEffect } from '../../topology/services/offered-services.ts';
 import { clientsOfVpc } from '../../topology/services/shared-services.ts';
 import { tenantRouterCidrs, tenantSources } from '../../topology/services/tenant-sources.ts';
@@ -87,14 +83,5 @@ export function serviceLinkRows(context: Northbound, world: World<Inputs>, vpc: 
     ...(isSharing ? sharingRows(context, world, vpc, logicalSwitch) : []),
     // A private Vpc has no join switch, whose row has the same key.
     ...unservedRows(context, owner, logicalSwitch, [...new Set(balanced)].map(asNetwork)),
-    // Where there is a way out, the policies of egress would take the answers.
-    ...(world.derive(hasWayOut, vpc) ? (['ipv4', 'ipv6'] as const) : []).map((family) => {
-      const match = serviceLinkRanges(world, vpc)
-        .filter((range) => parseCidr(range)?.family === family)
-        .map((range) => `${ipOf(family)}.dst == ${range}`)
-        .join(' || ');
-      const columns = { priority: routerPriority.local, match, action: 'allow' };
-      return row(context, 'Logical_Router_Policy', owner, `services/${family}`, columns, router);
-    }),
   ];
 }

@@ -7,7 +7,7 @@ import { cableOf } from '../../net/link-addresses.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
-import { divertedClients } from '../../topology/services/answer-paths.ts';
+import { divertedClients } from '../../topology/egress-table/reply-paths.ts';
 import { relaysOf } from '../../topology/services/relay-ports.ts';
 import type { AgentInputs } from '../facts.ts';
 import { ipBehindSandbox } from '../pods/sandbox-ip.ts';

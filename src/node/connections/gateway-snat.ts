@@ -5,21 +5,16 @@ import { balancedServices, egressesOfGateway, ipsByGateway, subnetsOfGateway } f
 import { familyOf } from '../../net/address.ts';
 import { type Cidr, isInRanges, without } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { sourceAddress } from '../../topology/egress/carriers.ts';
+import { type SnatRule, snatRule, sourceUnder } from '../../topology/egress/snat.ts';
 import { forwardedByHop } from '../../topology/peerings/forwarding.ts';
 import { endpointsOfService } from '../../topology/services/services.ts';
 import { type AgentInputs, type GatewayPlace, local } from '../facts.ts';
 import { rangesOf, type SnatRules } from './stale-snat.ts';
 
 /** The rule of one Egress or Subnet. */
-interface Rule {
+interface Rule extends SnatRule {
   readonly kind: 'Egress' | 'Subnet';
   readonly name: string;
-  /** One address of each family; none with `snat: Disabled`. */
-  readonly addresses: readonly string[];
-  /** Absent: all. */
-  readonly destinations?: readonly Cidr[] | undefined;
-  readonly exceptions?: readonly Cidr[];
 }
 
 /** What decides the source addresses at one Gateway. */
@@ -46,13 +41,6 @@ export const gatewaySnat: Derivation<AgentInputs, readonly GatewaySnat[] | undef
 
 function snatOf(world: World<AgentInputs>, gateway: GatewayPlace): GatewaySnat {
   const ips = world.list(ipsByGateway, gateway.name).flatMap((key) => world.get('IP', key) ?? []);
-  const chosen = ({
-    snat,
-    snatAddresses,
-  }: Pick<AgentInputs['Egress']['spec'], 'snat' | 'snatAddresses'>): readonly string[] =>
-    snat === 'Disabled'
-      ? []
-      : (['ipv4', 'ipv6'] as const).flatMap((family) => sourceAddress(gateway, family, snatAddresses) ?? []);
   return {
     name: gateway.name,
     vpc: gateway.vpc,
@@ -64,20 +52,20 @@ function snatOf(world: World<AgentInputs>, gateway: GatewayPlace): GatewaySnat {
     ),
     egresses: world.list(egressesOfGateway, gateway.name).map((name) => {
       const { spec, shownAddresses } = world.get('Egress', name)!;
-      const destinations = spec.destinations && rangesOf(spec.destinations);
-      return { kind: 'Egress', name, addresses: spec.snatService ? shownAddresses : chosen(spec), destinations };
+      return { kind: 'Egress', name, ...snatRule(spec, spec.snatService ? shownAddresses : gateway.addresses) };
     }),
     subnets: world.list(subnetsOfGateway, gateway.name).flatMap((name) => {
       const { cidrs, egress } = world.get('Subnet', name)!.spec;
-      const rule = { kind: 'Subnet', name, addresses: chosen(egress) } as const;
+      const rule = { kind: 'Subnet', name, ...snatRule(egress, gateway.addresses) } as const;
       const own = rangesOf(cidrs);
       const hosts = [...world.derive(forwardedByHop, gateway.vpc)].filter(([hop]) => isInRanges(own, hop));
       const outside = rangesOf(world.get('Subnet', gateway.subnet)?.spec.cidrs);
       return [
-        { ...rule, cidrs: own, exceptions: rangesOf(egress.snatExceptions) },
+        { ...rule, cidrs: own },
         // The hosts behind the Subnet's pods have no exceptions.
         {
           ...rule,
+          exceptions: [],
           cidrs: hosts.flatMap(([, networks]) => rangesOf(networks)).flatMap((range) => without(range, outside)),
         },
       ];
@@ -106,10 +94,10 @@ export function gatewaySnatRules(
       ...(pods.get(addressKey(vpc, pod)) ?? []).flatMap((name) => egresses.find((each) => each.name === name) ?? []),
       ...subnets.filter(({ cidrs }) => isInRanges(cidrs, pod)),
     ];
-    for (const { kind, name, addresses, destinations, exceptions = [] } of rules) {
-      if (!isInEffect(kind, name)) return undefined;
-      if (isInRanges(exceptions, peer) || (destinations && !isInRanges(destinations, peer))) continue;
-      return addresses.find((address) => familyOf(address) === familyOf(pod)) ?? pod;
+    for (const rule of rules) {
+      if (!isInEffect(rule.kind, rule.name)) return undefined;
+      const source = sourceUnder(rule, pod, peer);
+      if (source !== undefined) return source;
     }
     return pod;
   };

@@ -13,10 +13,10 @@ import { contains, formatCidr, isInRanges, outermost, parseCidr } from '../../ne
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { routedClaims } from '../../topology/claims/held.ts';
-import { isOnGateway } from '../../topology/services/answer-paths.ts';
 import { isLabelled } from '../../topology/services/balanced-by-ovn.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { exposingVpc, isOffered, nodesServing } from '../../topology/services/offers-in-status.ts';
+import { isOnGateway } from '../../topology/services/on-gateway.ts';
 import { isClearedForNodes, outerAddressesAt } from '../../topology/services/outer-ports.ts';
 import { appliesPolicies, tenantAccess } from '../../topology/services/public-services.ts';
 import { servingVpcs } from '../../topology/services/service-vpcs.ts';

@@ -8,8 +8,8 @@ import { keyOf } from '../../model/meta.ts';
 import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, isInRanges, outermost, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { egressOfSubnet } from '../../topology/egress/egress-paths.ts';
-import { divertedClients, repliesThroughNode } from '../../topology/services/answer-paths.ts';
+import { divertedClients, repliesThroughNode } from '../../topology/egress-table/reply-paths.ts';
+import { pathOfSubnet } from '../../topology/egress-table/subnet-rules.ts';
 import type { TenantForwarding } from '../../topology/services/public-services.ts';
 import { attachedVpcOf, type ServiceRoute } from '../../topology/services/services.ts';
 
@@ -117,9 +117,14 @@ function answersThroughNode(world: World<Inputs>, text: string): boolean {
   return [...holding, ...physical].every((subnet) => {
     const ips = world.list(ipsByAddress, subnet, formatAddress(address));
     if (ips.length > 0) return ips.every((key) => repliesThroughNode(world, key, text));
-    return physical.includes(subnet) || world.derive(egressOfSubnet, subnet).through === 'node';
+    return physical.includes(subnet) || world.derive(leavesByNode, subnet);
   });
 }
+
+const leavesByNode: Derivation<Inputs, boolean, [subnet: string]> = {
+  name: 'leavesByNode',
+  compute: (world, subnet) => pathOfSubnet(world, subnet).through === 'node',
+};
 
 /** The External Subnets with pods. */
 const physicalSubnets: Derivation<Inputs, readonly string[]> = {

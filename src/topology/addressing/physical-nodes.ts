@@ -26,8 +26,8 @@ export const nodePortsIn: Derivation<Inputs, readonly NodePort[]> = {
       : [],
 };
 
-/** A derivation of its own, so that other changes of a NodeNetwork concern no Subnet. */
-const portAddresses: Derivation<Inputs, readonly Address[], [node: string, vpc: string]> = {
+/** A node's addresses in a Vpc. A derivation of its own, so that other changes of a NodeNetwork concern no Subnet. */
+export const portAddresses: Derivation<Inputs, readonly Address[], [node: string, vpc: string]> = {
   name: 'portAddresses',
   compute: (world, node, vpc) =>
     (world.get('NodeNetwork', node)?.attachments ?? [])

@@ -9,13 +9,13 @@ import { byAge } from '../../model/precedence.ts';
 import { isRouted, isRoutedGateway } from '../../model/routed.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Cidr, cidrsOf, overlaps, parseRange } from '../../net/cidr.ts';
+import { inFamily } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { stretchOf } from '../addressing/evpn.ts';
 import { hostNetworkOverlap } from '../addressing/host-networks.ts';
 import { hasNodePorts } from '../addressing/join-network.ts';
 import { subnetClaims } from '../claims/held.ts';
 import { describeClash, firstClash } from '../claims/ranges.ts';
-import { sourceAddress } from '../egress/carriers.ts';
 import { egressOf, leavesByNodeLink } from '../egress/egress.ts';
 import { rangesInForce } from '../services/load-balancer-pools.ts';
 
@@ -169,7 +169,7 @@ const decideSubnet: Derivation<Inputs, Decision> = {
         name,
         `Subnet ${name} has IPv6 only, and a Gateway on a VLAN is announced for IPv4 only. Remove the entry.`,
       );
-    const nextHops = onVlans.flatMap((way) => sourceAddress(way, 'ipv4', undefined) ?? []);
+    const nextHops = onVlans.flatMap((way) => inFamily('ipv4', way.addresses)[0] ?? []);
     return nextHops.length > 0 ? { ...common, from: 'Nodes', nextHops } : { ...common, from: 'Gateways' };
   },
 };

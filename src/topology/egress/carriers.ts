@@ -1,7 +1,7 @@
 /** Gateways as Subnets and Egresses name them: which carry traffic now, with which address, and what is wrong with one. */
 import type { Inputs } from '../../model/facts.ts';
 import type { Finding } from '../../model/verdict.ts';
-import { type Family, familyOf, formatAddress } from '../../net/address.ts';
+import { type Family, formatAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { type GatewayWay, gatewayWay } from './gateways.ts';
 
@@ -41,23 +41,6 @@ export function nexthopsOf(
     transit.filter((link) => link.family === family).map(({ gateway }) => formatAddress(gateway)),
   );
 }
-
-/** The source address of a family at a Gateway: the wanted one if the Gateway has it, else its first. */
-export function sourceAddress(
-  { addresses }: Pick<GatewayWay, 'addresses'>,
-  family: Family,
-  wanted: readonly string[] | undefined,
-): string | undefined {
-  const own = addresses.filter((address) => familyOf(address) === family);
-  return own.find((address) => wanted?.includes(address)) ?? own[0];
-}
-
-/** The source address that hosts outside see. */
-export const visibleAddress = (
-  way: GatewayWay,
-  family: Family,
-  wanted: readonly string[] | undefined,
-): string | undefined => sourceAddress({ addresses: way.nodeAddresses ?? way.addresses }, family, wanted);
 
 /** Whether one `NAT` row can be about a group of pods (OVN 24.03). */
 export const matchesNat = (world: World<Inputs>): boolean =>

@@ -15,7 +15,7 @@ import {
 import { nameHash } from '../../model/name-hash.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
-import { type Family, formatAddress } from '../../net/address.ts';
+import { type Address, type Family, formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { addressesOf, ipPhase } from '../addressing/ip.ts';
 import { ipFinding, isSound } from '../addressing/ip-findings.ts';
@@ -44,6 +44,8 @@ export type FloatingWay =
       readonly vpc: string;
       readonly gateway: GatewayWay;
       readonly translations: readonly Translated[];
+      /** The interface and the Gateway have a family that the floating address lacks. */
+      readonly isPartial: boolean;
     }
   /** It has no target, or the target does not run or has no address that it could lead to. */
   | { readonly state: 'reserved' }
@@ -93,7 +95,8 @@ export const floatingWay: Derivation<Inputs, FloatingWay> = {
     });
     // An IPv4 address can't lead to an interface that has only an IPv6 address.
     if (translations.length === 0) return { state: 'reserved' };
-    return { state: 'leads', ip: inner, vpc, gateway, translations };
+    const shared = own.filter(({ family }) => gateway.transit.some((link) => link.family === family));
+    return { state: 'leads', ip: inner, vpc, gateway, translations, isPartial: translations.length < shared.length };
   },
 };
 
@@ -102,18 +105,32 @@ const hasGateways: Derivation<Inputs, boolean> = {
   compute: (world, vpc) => world.count(gatewaysOfVpc, vpc) > 0,
 };
 
-/** The Gateway of the floating addresses that lead to an interface, by the key of its IP. */
-export function floatingGateway(world: World<Inputs>, key: string): string | undefined {
+/** A floating address that leads to an interface, with the key of its IP. */
+export type LeadingIP = Extract<FloatingWay, { state: 'leads' }> & { readonly name: string };
+
+/** The floating addresses that lead to an interface, by the key of its IP. */
+export function floatingIPsOf(world: World<Inputs>, key: string): readonly LeadingIP[] {
   const ip = world.get('IP', key);
   const vpc = ip && world.get('Subnet', ip.spec.subnet)?.spec.vpc;
   // Asked for every pod, and most Vpcs have none.
-  if (!ip || vpc === undefined || !world.derive(hasGateways, vpc)) return undefined;
+  if (!ip || vpc === undefined || !world.derive(hasGateways, vpc)) return [];
   const target = ip.spec.virtual ? targetKey('IP', ip.meta.namespace, ip.meta.name) : targetOf(ip);
-  for (const floating of world.list(floatingByTarget, target)) {
-    const way = world.derive(floatingWay, floating);
-    if (way.state === 'leads' && way.ip === key) return way.gateway.name;
-  }
-  return undefined;
+  return world.list(floatingByTarget, target).flatMap((name) => {
+    const way = world.derive(floatingWay, name);
+    return way.state === 'leads' && way.ip === key ? { ...way, name } : [];
+  });
+}
+
+/** The Gateway of these addresses. */
+export const floatingGateway = (world: World<Inputs>, key: string): string | undefined =>
+  floatingIPsOf(world, key)[0]?.gateway.name;
+
+/** The addresses of an interface to which no floating address leads. Egresses apply only to these. */
+export function withoutFloating(world: World<Inputs>, key: string): readonly Address[] {
+  const ip = world.get('IP', key);
+  const network = ip && world.derive(subnetNetwork, ip.spec.subnet);
+  const taken = floatingIPsOf(world, key).flatMap(({ translations }) => translations.map(({ family }) => family));
+  return network ? addressesOf(ip, network).filter(({ family }) => !taken.includes(family)) : [];
 }
 
 /** The IP of the interface that a floating address leads to, while its pod runs. That of a virtual machine always exists, as does a virtual IP. */

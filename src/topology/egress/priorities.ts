@@ -1,22 +1,10 @@
 /** Priorities in the routers of Vpcs and Gateways. The larger wins. */
 
-/** How many places in a row each of a Vpc's `policyRoutes` has: one for itself, the others for what leaves in spite of those after it. */
-export const policyRoutePlaces = 15;
-const firstPolicyRoute = 17_752;
+/** A Vpc's `policyRoutes` go before everything but platform access, and have the priorities from here to 32766. */
+export const firstPolicyRoute = 17_752;
 
-/**
- * The first place of one of a Vpc's `policyRoutes` in the Vpc's router. They go before everything but platform access: 17752 to 32766.
- *
- * @param priority of the route, 0 to 1000; the smaller wins
- */
-export const policyRoutePriority = (priority: number): number =>
-  firstPolicyRoute + policyRoutePlaces * (1000 - priority);
-
-/** The `priority` of the policy route that has a place in a Vpc's router; `undefined` for a place of others. */
-export const policyRouteAt = (place: number): number | undefined =>
-  place < firstPolicyRoute || place === routerPriority.platform
-    ? undefined
-    : 1000 - Math.floor((place - firstPolicyRoute) / policyRoutePlaces);
+/** @param priority of a policy route, 0 to 1000; the smaller wins */
+export const policyRoutePriority = (priority: number): number => firstPolicyRoute + 15 * (1000 - priority);
 
 /** `Logical_Router_Policy.priority` in a Vpc's router. All but the first come after its policyRoutes. */
 export const routerPriority = {

@@ -6,16 +6,16 @@
 import { isPhysical } from '../../model/addressing/physical.ts';
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { floatingByTarget, podsOfNamespace, targetOf } from '../../model/indexes.ts';
+import { podsOfNamespace } from '../../model/indexes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import { byAge } from '../../model/precedence.ts';
-import { overlaps, parseCidr } from '../../net/cidr.ts';
+import { isWithin } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { ipPhase, presentPodKey } from '../addressing/ip.ts';
 import { matchesNat } from './carriers.ts';
 import { egressOf } from './egress.ts';
 import { egressWay } from './egress-gateways.ts';
-import { floatingWay } from './floating-addresses.ts';
+import { floatingIPsOf, withoutFloating } from './floating-addresses.ts';
 import { egressPriority } from './priorities.ts';
 
 /** An Egress among those of its Vpc. */
@@ -85,7 +85,7 @@ export const egressesOfIP: Derivation<Inputs, PodEgresses> = {
     const possible = world.derive(egressesOfNamespace, subnet.spec.vpc, namespace);
     if (possible.length === 0 || world.derive(ipPhase, key) !== 'inUse') return noEgresses;
     const labels = world.get('Pod', presentPodKey(world, ip))?.labels ?? {};
-    const floating = world.list(floatingByTarget, targetOf(ip)).find((each) => leads(world, each));
+    const floating = withoutFloating(world, key).length === 0 ? floatingIPsOf(world, key)[0]?.name : undefined;
     const joined: string[] = [];
     const inForce: PlacedEgress[] = [];
     const shadowed: { name: string; cause: string }[] = [];
@@ -103,8 +103,6 @@ export const egressesOfIP: Derivation<Inputs, PodEgresses> = {
     return { joined, shadowed };
   },
 };
-
-const leads = (world: World<Inputs>, ip: string): boolean => world.derive(floatingWay, ip).state === 'leads';
 
 /** The pods of an Egress in one namespace. */
 const podsInNamespace: Derivation<Inputs, PodCount, [egress: string, namespace: string]> = {
@@ -203,10 +201,4 @@ function covers(first: Destinations, second: Destinations): boolean {
 function meet(first: Destinations, second: Destinations): boolean {
   if (first === undefined || second === undefined) return true;
   return first.some((one) => second.some((other) => isWithin(one, other) || isWithin(other, one)));
-}
-
-/** Whether a network is inside another one. */
-function isWithin(inner: string, outer: string): boolean {
-  const [a, b] = [parseCidr(inner), parseCidr(outer)];
-  return a !== undefined && b !== undefined && b.prefix <= a.prefix && overlaps(a, b);
 }

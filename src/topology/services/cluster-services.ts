@@ -8,7 +8,9 @@ import type { Inputs } from '../../model/facts.ts';
 import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { parseAddress } from '../../net/address.ts';
-import { type Cidr, contains, formatCidr, isWithin, parseCidr, without } from '../../net/cidr.ts';
+import { type Cidr, canonicalCidrs, contains, formatCidr, isWithin, parseCidr, without } from '../../net/cidr.ts';
+import { internalRanges } from '../../net/internal-ranges.ts';
+import { asNetwork } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { freeAttachment } from '../addressing/attachment-advice.ts';
 import { configOf, hasNodePorts, serviceCidrsIn } from '../addressing/join-network.ts';
@@ -140,4 +142,11 @@ export function unservedCidrs(world: World<Inputs>, vpc: string): readonly strin
     const cidr = parseCidr(text);
     return cidr ? without(cidr, served).map(formatCidr) : [];
   });
+}
+
+/** The networks that the router of a Vpc reaches through the node link; none without one. */
+export function linkNetworks(world: World<Inputs>, vpc: string): readonly string[] {
+  if (!world.derive(hasNodeLink, vpc)) return [];
+  const services = world.derive(clusterServices, vpc).flatMap(({ addresses }) => addresses.map(asNetwork));
+  return [internalRanges.nodeLink.ipv4, internalRanges.nodeLink.ipv6, ...new Set(canonicalCidrs(services))];
 }

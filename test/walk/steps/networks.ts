@@ -39,6 +39,9 @@ export function namespace(dice: Dice, tenant: string): Content {
   };
 }
 
+/** It comes last, so it must change nothing. */
+const allowAll = { name: 'all', priority: 200, action: 'Allow', ports: [{ protocol: 'TCP' }, { protocol: 'UDP' }] };
+
 export function vpc(dice: Dice, tenant: string): Content {
   const services = (chance: number, more = {}) =>
     someServices(dice, chance).map((name) => ({ namespace: tenant, name, ...more }));
@@ -59,7 +62,7 @@ export function vpc(dice: Dice, tenant: string): Content {
       // The ranges of the twins are not unique, so their platformAccess must open nothing.
       platformAccess: dice.maybe(tenant === 'green' ? 0.75 : 0.05, platformAccess(dice)),
       staticRoutes: dice.maybe(0.12, [{ name: 'hole', destination: `${farAway.ipv4}/32`, blackhole: true }]),
-      policyRoutes: dice.maybe(0.2, farRanges.map(drop)),
+      policyRoutes: dice.pick([undefined, undefined, undefined, [allowAll], [...farRanges.map(drop), allowAll]]),
     },
   };
 }

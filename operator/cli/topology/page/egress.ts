@@ -1,7 +1,7 @@
 /** Puts into words how pods leave their Vpc. The server has decided the paths. */
 import { familyOf } from '../../../../src/net/address.ts';
 import { parseCidr } from '../../../../src/net/cidr.ts';
-import type { EgressPath } from '../../../../src/topology/egress/egress-paths.ts';
+import type { EgressPath } from '../../../../src/topology/egress-table/paths.ts';
 import { addresses, esc, list, plural, soft } from './format.ts';
 import { activeNode, type Model } from './model.ts';
 import type { Sender } from './view.ts';

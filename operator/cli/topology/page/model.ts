@@ -15,7 +15,7 @@ import type {
   VpcEntry,
   WorkloadEntry,
 } from '../../../../src/explain/page/topology-data.ts';
-import type { EgressPath } from '../../../../src/topology/egress/egress-paths.ts';
+import type { EgressPath } from '../../../../src/topology/egress-table/paths.ts';
 import { esc, type Severity, severities, sum } from './format.ts';
 
 /** What the page adds to an entry. `title` is its kind, as users write it. */

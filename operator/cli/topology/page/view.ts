@@ -1,6 +1,6 @@
 /** What one drawing of the page shows: the data, the user's choices, and what lights up because of them. */
 import type { TraceOverlay } from '../../../../src/explain/page/topology-data.ts';
-import type { EgressPath } from '../../../../src/topology/egress/egress-paths.ts';
+import type { EgressPath } from '../../../../src/topology/egress-table/paths.ts';
 import type { Hop } from './format.ts';
 import { gatewaysOf, keyOf, type Model, type Pod, type Subnet, type Thing } from './model.ts';
 import type { State } from './state.ts';

@@ -1,4 +1,6 @@
 // Connections from a pod to a host outside the cluster.
+
+import type { VpcSpec } from '../../../../src/api/index.ts';
 import { pathTo, usesNodeGateway } from '../../../../src/testing/verdicts.ts';
 import type { LivePod } from '../../stage/pods.ts';
 import { type Family, farAway } from '../../steps/setting.ts';
@@ -28,10 +30,12 @@ function route(view: View, client: LivePod, family: Family): readonly [Path, str
   return ["egress through a Gateway with a node's address", 'outside', active];
 }
 
-/** The evaluation does not follow a Vpc's own routes, and the steps write only these two. */
+export const hasDropRoute = (spec: VpcSpec | undefined) => spec?.policyRoutes?.some(({ action }) => action === 'Drop');
+
+/** The evaluation does not follow a Vpc's own routes, and only these two of the steps' routes drop. */
 function isDroppedByRoute(view: View, client: LivePod, family: Family, port: number): boolean {
   const { spec } = view.stage.objects.get(`Vpc ${view.place(client).vpc}`) ?? {};
-  return Boolean((spec?.staticRoutes && family === 'ipv4') || (spec?.policyRoutes && port === 9090));
+  return Boolean((spec?.staticRoutes && family === 'ipv4') || (hasDropRoute(spec) && port === 9090));
 }
 
 export function toOutside(view: View, client: LivePod, family: Family): readonly Cell[] {

@@ -8,6 +8,7 @@ import type { LivePod } from '../../stage/pods.ts';
 import { clusterIPsOf, type Family, hostPortOf, nodePortOf, routers, slots, vpcOf } from '../../steps/setting.ts';
 import type { Cell } from './cell.ts';
 import { reachedDirectly } from './cluster-ips.ts';
+import { hasDropRoute } from './egress.ts';
 import { answeredBy, type How, targetPortOf, type View } from './view.ts';
 
 const vpcOfService = ({ metadata }: KubeObject): string => vpcOf[metadata.namespace!]!;
@@ -37,7 +38,7 @@ function throughNode(view: View, service: KubeObject | undefined, nodes: readonl
 
 function hasRoutes(view: View, service: KubeObject): boolean {
   const { spec } = view.stage.objects.get(`Vpc ${vpcOfService(service)}`) ?? {};
-  return Boolean(spec?.staticRoutes ?? spec?.policyRoutes);
+  return Boolean(spec?.staticRoutes ?? hasDropRoute(spec));
 }
 
 /** Slots without a Service count too, because nothing may answer there. */

@@ -40,7 +40,6 @@ rows:
     priority: 14501
     match: ip6.src == $<Egress/second Port_Group>_ip6
     action: drop
-    nexthops: []
 reports:
   Egress/bank:
     Accepted: True Accepted

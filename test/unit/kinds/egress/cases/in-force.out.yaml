@@ -18,13 +18,6 @@ rows:
     priority: 12000
     match: ip4.src == $<Egress/bank Port_Group>_ip4 && ip4.dst == {203.0.113.0/24}
     action: drop
-  Egress/bank NAT 1:
-    in: <Gateway/edge Logical_Router>
-    type: snat
-    external_ip: 192.0.2.101
-    logical_ip: 0.0.0.0/0
-    match: ip4.src == $<Egress/bank Port_Group>_ip4 && ip4.dst == {203.0.113.0/24}
-    priority: 1503
   Egress/bank Logical_Router_Policy 3:
     in: <Vpc/a Logical_Router>
     priority: 14502
@@ -37,6 +30,13 @@ rows:
     priority: 12000
     match: ip6.src == $<Egress/bank Port_Group>_ip6 && ip6.dst == {2001:db8::/32}
     action: drop
+  Egress/bank NAT 1:
+    in: <Gateway/edge Logical_Router>
+    type: snat
+    external_ip: 192.0.2.101
+    logical_ip: 0.0.0.0/0
+    match: ip4.src == $<Egress/bank Port_Group>_ip4 && ip4.dst == {203.0.113.0/24}
+    priority: 1503
   Egress/bank NAT 2:
     in: <Gateway/edge Logical_Router>
     type: snat
@@ -63,6 +63,11 @@ rows:
     priority: 12000
     match: ip4.src == $<Egress/finance Port_Group>_ip4
     action: drop
+  Egress/finance Logical_Router_Policy 3:
+    in: <Vpc/a Logical_Router>
+    priority: 14202
+    match: ip6.src == $<Egress/finance Port_Group>_ip6
+    action: drop
   Egress/finance NAT:
     in: <Gateway/old Logical_Router>
     type: snat
@@ -70,12 +75,6 @@ rows:
     logical_ip: 0.0.0.0/0
     match: ip4.src == $<Egress/finance Port_Group>_ip4
     priority: 1203
-  Egress/finance Logical_Router_Policy 3:
-    in: <Vpc/a Logical_Router>
-    priority: 14202
-    match: ip6.src == $<Egress/finance Port_Group>_ip6
-    action: drop
-    nexthops: []
   Egress/everybody Port_Group:
     name: <Egress/everybody Port_Group>
     external_ids:
@@ -96,24 +95,24 @@ rows:
     match: ip4.src == $<Egress/everybody Port_Group>_ip4
     action: drop
   Egress/everybody Logical_Router_Policy 3:
-    in: <Gateway/edge Logical_Router>
-    priority: 999
-    match: inport == "gateway/edge/external" && ip4.dst == $<Egress/everybody Port_Group>_ip4
-    action: reroute
-    nexthops:
-      - 169.254.199.45
-  Egress/everybody Logical_Router_Policy 4:
     in: <Vpc/a Logical_Router>
     priority: 13002
     match: ip6.src == $<Egress/everybody Port_Group>_ip6
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::72d
-  Egress/everybody Logical_Router_Policy 5:
+  Egress/everybody Logical_Router_Policy 4:
     in: <Vpc/a Logical_Router>
     priority: 12000
     match: ip6.src == $<Egress/everybody Port_Group>_ip6
     action: drop
+  Egress/everybody Logical_Router_Policy 5:
+    in: <Gateway/edge Logical_Router>
+    priority: 999
+    match: inport == "gateway/edge/external" && ip4.dst == $<Egress/everybody Port_Group>_ip4
+    action: reroute
+    nexthops:
+      - 169.254.199.45
   Egress/everybody Logical_Router_Policy 6:
     in: <Gateway/edge Logical_Router>
     priority: 999

@@ -11,13 +11,11 @@ rows:
     priority: 14502
     match: ip4.src == $<Egress/bereft Port_Group>_ip4
     action: drop
-    nexthops: []
   Egress/bereft Logical_Router_Policy 2:
     in: <Vpc/a Logical_Router>
     priority: 14502
     match: ip6.src == $<Egress/bereft Port_Group>_ip6
     action: drop
-    nexthops: []
 reports:
   Egress/missing:
     Accepted: True Accepted

@@ -25,7 +25,6 @@ rows:
     priority: 14502
     match: ip4.src == $<Egress/down Port_Group>_ip4 && ip4.dst == {203.0.113.0/24}
     action: drop
-    nexthops: []
   Egress/down NAT:
     in: <Gateway/edge Logical_Router>
     type: snat

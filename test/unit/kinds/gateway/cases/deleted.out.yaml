@@ -186,6 +186,10 @@ rows:
     name: <Gateway/serving Port_Group 1>
     external_ids:
       gateway: serving
+  Gateway/serving Port_Group 2:
+    name: <Gateway/serving Port_Group 2>
+    external_ids:
+      gateway: serving
   Gateway/serving Logical_Router_Policy 5:
     in: <Vpc/a Logical_Router>
     priority: 16800
@@ -200,10 +204,6 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::3719
-  Gateway/serving Port_Group 2:
-    name: <Gateway/serving Port_Group 2>
-    external_ids:
-      gateway: serving
   Gateway/serving Logical_Router_Policy 7:
     in: <Vpc/a Logical_Router>
     priority: 16900

@@ -87,6 +87,24 @@ rows:
     ports:
       - <Subnet/partly Logical_Switch_Port>
       - <Subnet/red Logical_Switch_Port>
+  Gateway/edge Port_Group 2:
+    name: <Gateway/edge Port_Group 2>
+    external_ids:
+      gateway: edge
+    ports:
+      - <Subnet/partly Logical_Switch_Port>
+      - <Subnet/red Logical_Switch_Port>
+  Gateway/edge Address_Set:
+    name: <Gateway/edge Address_Set>
+    addresses:
+      - 10.2.0.5
+  Gateway/edge NAT:
+    in: <Gateway/edge Logical_Router>
+    type: snat
+    external_ip: 192.0.2.100
+    logical_ip: 0.0.0.0/0
+    match: ip4.src == $<Gateway/edge Address_Set> && tcp.src == 8080 && ip4.dst == {0.0.0.0/1, 192.0.0.0/2}
+    priority: 0
   Gateway/edge Logical_Router_Policy 5:
     in: <Vpc/red Logical_Router>
     priority: 16800
@@ -101,13 +119,6 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::72d
-  Gateway/edge Port_Group 2:
-    name: <Gateway/edge Port_Group 2>
-    external_ids:
-      gateway: edge
-    ports:
-      - <Subnet/partly Logical_Switch_Port>
-      - <Subnet/red Logical_Switch_Port>
   Gateway/edge Logical_Router_Policy 7:
     in: <Vpc/red Logical_Router>
     priority: 16900
@@ -122,17 +133,6 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::72d
-  Gateway/edge Address_Set:
-    name: <Gateway/edge Address_Set>
-    addresses:
-      - 10.2.0.5
-  Gateway/edge NAT:
-    in: <Gateway/edge Logical_Router>
-    type: snat
-    external_ip: 192.0.2.100
-    logical_ip: 0.0.0.0/0
-    match: ip4.src == $<Gateway/edge Address_Set> && tcp.src == 8080 && ip4.dst == {0.0.0.0/1, 192.0.0.0/2}
-    priority: 0
 reports:
   Gateway/edge:
     Accepted: True Accepted

@@ -88,6 +88,12 @@ rows:
     name: <Subnet/office Port_Group>
     external_ids:
       subnet: office
+  Subnet/office Address_Set:
+    name: <Subnet/office Address_Set>
+    addresses:
+      - 192.0.2.11
+    external_ids:
+      subnet: office
   Subnet/office Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 17000
@@ -95,22 +101,16 @@ rows:
     action: allow
   Subnet/office Logical_Router_Policy 2:
     in: <Vpc/a Logical_Router>
-    priority: 17000
-    match: ip6.dst == $<Subnet/office Port_Group>_ip6
-    action: allow
-  Subnet/office Address_Set:
-    name: <Subnet/office Address_Set>
-    addresses:
-      - 192.0.2.11
-    external_ids:
-      subnet: office
-  Subnet/office Logical_Router_Policy 3:
-    in: <Vpc/a Logical_Router>
     priority: 17100
-    match: is_chassis_resident("join/a/node/n1") && ip4.src == 192.0.2.0/24 && ip4.dst == $<Subnet/office Address_Set>
+    match: ip4.src == 192.0.2.0/24 && ip4.dst == $<Subnet/office Address_Set> && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.64.0.2
+  Subnet/office Logical_Router_Policy 3:
+    in: <Vpc/a Logical_Router>
+    priority: 17000
+    match: ip6.dst == $<Subnet/office Port_Group>_ip6
+    action: allow
   Subnet/office ACL 7:
     in: <Vpc/a Logical_Switch>
     tier: 0

@@ -12,6 +12,11 @@ rows:
     ip_prefix: 10.3.0.0/24
     nexthop: 169.254.150.102
     policy: dst-ip
+  VpcPeering/red-green Logical_Router_Static_Route 2:
+    in: <Vpc/red Logical_Router>
+    ip_prefix: 192.0.2.0/24
+    nexthop: 169.254.150.102
+    policy: dst-ip
   VpcPeering/red-green Logical_Router_Policy 1:
     in: <Vpc/red Logical_Router>
     priority: 17050
@@ -19,15 +24,10 @@ rows:
     action: reroute
     nexthops:
       - 169.254.150.102
-  VpcPeering/red-green Logical_Router_Static_Route 2:
-    in: <Vpc/red Logical_Router>
-    ip_prefix: 192.0.2.0/24
-    nexthop: 169.254.150.102
-    policy: dst-ip
   VpcPeering/red-green Logical_Router_Policy 2:
     in: <Vpc/red Logical_Router>
     priority: 1
-    match: ip4.dst == 192.0.2.0/24 && ip4.dst != {192.0.2.9/32}
+    match: ip4.dst == {192.0.2.0/29, 192.0.2.8/32, 192.0.2.10/31, 192.0.2.12/30, 192.0.2.16/28, 192.0.2.32/27, 192.0.2.64/26, 192.0.2.128/25}
     action: drop
   VpcPeering/red-green Logical_Router_Port 2:
     in: <Vpc/green Logical_Router>

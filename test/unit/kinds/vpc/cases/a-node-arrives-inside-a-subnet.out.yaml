@@ -3,6 +3,16 @@ rows:
     name: vpc/a
   Vpc/a Load_Balancer_Group:
     name: laws/Vpc/a
+  Vpc/a Logical_Router_Static_Route 1:
+    in: <Vpc/a Logical_Router>
+    ip_prefix: 0.0.0.0/0
+    nexthop: 100.64.0.1
+    policy: dst-ip
+  Vpc/a Logical_Router_Static_Route 2:
+    in: <Vpc/a Logical_Router>
+    ip_prefix: ::/0
+    nexthop: fd00:100:64::1
+    policy: dst-ip
   Vpc/a Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 17000
@@ -18,32 +28,16 @@ rows:
     priority: 17500
     match: ip4.dst == {10.96.0.0/16}
     action: drop
-  Vpc/a Logical_Router_Static_Route 1:
-    in: <Vpc/a Logical_Router>
-    ip_prefix: 0.0.0.0/0
-    nexthop: 100.64.0.1
-    policy: dst-ip
   Vpc/a Logical_Router_Policy 4:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip4
     action: drop
-  Vpc/a Logical_Router_Static_Route 2:
-    in: <Vpc/a Logical_Router>
-    ip_prefix: ::/0
-    nexthop: fd00:100:64::1
-    policy: dst-ip
   Vpc/a Logical_Router_Policy 5:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip6
     action: drop
-  Vpc/a Port_Group:
-    name: <Vpc/a Port_Group>
-    external_ids:
-      vpc: a
-    ports:
-      - <Subnet/web Logical_Switch_Port>
   Vpc/a Logical_Router_Policy 6:
     in: <Vpc/a Logical_Router>
     priority: 10500
@@ -54,6 +48,12 @@ rows:
     priority: 10500
     match: ip6.src == fd00:100:64::/112
     action: drop
+  Vpc/a Port_Group:
+    name: <Vpc/a Port_Group>
+    external_ids:
+      vpc: a
+    ports:
+      - <Subnet/web Logical_Switch_Port>
   Vpc/a Logical_Switch:
     name: join/a
     load_balancer_group:

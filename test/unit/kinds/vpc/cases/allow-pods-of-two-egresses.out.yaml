@@ -5,68 +5,87 @@ rows:
     name: laws/Vpc/a
   Vpc/a Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
-    priority: 32616
-    match: ip4 && ip4.dst == {198.51.100.0/24} && (ip4.dst == {10.1.0.0/24, 169.254.128.0/30})
-    action: allow
-  Vpc/a Logical_Router_Policy 2:
-    in: <Vpc/a Logical_Router>
-    priority: 32615
+    priority: 17985
     match: ip4 && ip4.dst == {198.51.100.0/24} && ip4.src == $<Gateway/edge Port_Group>_ip4
     action: reroute
     nexthops:
       - 169.254.199.46
-  Vpc/a Logical_Router_Policy 3:
+  Vpc/a Logical_Router_Policy 2:
     in: <Vpc/a Logical_Router>
-    priority: 32614
+    priority: 17985
     match: ip4 && ip4.dst == {198.51.100.0/24} && ip4.src == $<Gateway/old Port_Group>_ip4
     action: reroute
     nexthops:
       - 169.254.238.130
-  Vpc/a Logical_Router_Policy 4:
+  Vpc/a Logical_Router_Policy 3:
     in: <Vpc/a Logical_Router>
-    priority: 32613
+    priority: 17984
     match: ip4 && ip4.dst == {198.51.100.0/24} && ip4.src == $<Egress/bank Port_Group>_ip4 && ip4.dst == {198.51.100.128/25}
     action: reroute
     nexthops:
       - 169.254.199.46
-  Vpc/a Logical_Router_Policy 5:
+  Vpc/a Logical_Router_Policy 4:
     in: <Vpc/a Logical_Router>
-    priority: 32612
+    priority: 17983
     match: ip4 && ip4.dst == {198.51.100.0/24} && ip4.src == $<Egress/known Port_Group>_ip4
     action: reroute
     nexthops:
       - 169.254.238.130
+  Vpc/a Logical_Router_Policy 5:
+    in: <Vpc/a Logical_Router>
+    priority: 17982
+    match: ip4 && ip4.dst == {198.51.100.0/24} && ip4.src == $<Egress/bank Port_Group>_ip4 && ip4.dst == {198.51.100.128/25}
+    action: drop
   Vpc/a Logical_Router_Policy 6:
     in: <Vpc/a Logical_Router>
-    priority: 32604
-    match: ip4 && ip4.dst == {198.51.100.0/24} && ip4.src == 10.1.0.0/24
+    priority: 17982
+    match: ip4 && ip4.dst == {198.51.100.0/24} && ip4.src == $<Egress/known Port_Group>_ip4
     action: drop
-    nexthops: []
   Vpc/a Logical_Router_Policy 7:
     in: <Vpc/a Logical_Router>
-    priority: 32602
-    match: ip4 && ip4.dst == {198.51.100.0/24}
+    priority: 17981
+    match: ip4 && ip4.dst == {198.51.100.0/24} && ip4.src == 10.1.0.0/24
     action: drop
+  Vpc/a Logical_Router_Policy 8:
+    in: <Vpc/a Logical_Router>
+    priority: 17980
+    match: ip4 && ip4.dst == {198.51.100.0/24} && ip4
+    action: drop
+  Vpc/a Logical_Router_Policy 9:
+    in: <Vpc/a Logical_Router>
+    priority: 17752
+    match: ip4 && ip4.dst == {198.51.100.0/24} && ip4
+    action: allow
   Vpc/a Logical_Router_Static_Route 1:
     in: <Vpc/a Logical_Router>
     ip_prefix: 0.0.0.0/0
     nexthop: 169.254.199.46
     policy: dst-ip
-  Vpc/a Logical_Router_Policy 8:
-    in: <Vpc/a Logical_Router>
-    priority: 1
-    match: ip4
-    action: drop
   Vpc/a Logical_Router_Static_Route 2:
     in: <Vpc/a Logical_Router>
     ip_prefix: ::/0
     nexthop: fdc7:9b1e:5ad2::72d
     policy: dst-ip
-  Vpc/a Logical_Router_Policy 9:
+  Vpc/a Logical_Router_Policy 10:
+    in: <Vpc/a Logical_Router>
+    priority: 1
+    match: ip4
+    action: drop
+  Vpc/a Logical_Router_Policy 11:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip6
     action: drop
+  Vpc/a Logical_Router_Policy 12:
+    in: <Vpc/a Logical_Router>
+    priority: 17000
+    match: ip4.dst == {169.254.128.0/30}
+    action: allow
+  Vpc/a Logical_Router_Policy 13:
+    in: <Vpc/a Logical_Router>
+    priority: 17000
+    match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
+    action: allow
   Vpc/a Logical_Switch:
     name: link/a
   Vpc/a Logical_Switch_Port 1:
@@ -90,16 +109,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/a Logical_Router_Policy 10:
-    in: <Vpc/a Logical_Router>
-    priority: 17000
-    match: ip4.dst == {169.254.128.0/30}
-    action: allow
-  Vpc/a Logical_Router_Policy 11:
-    in: <Vpc/a Logical_Router>
-    priority: 17000
-    match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
-    action: allow
 reports:
   Vpc/a:
     Accepted: True Accepted

@@ -5,6 +5,11 @@ rows:
     name: laws/Vpc/home
     load_balancer:
       - <Service/kube-system/kube-dns Load_Balancer>
+  Vpc/home Logical_Router_Static_Route:
+    in: <Vpc/home Logical_Router>
+    ip_prefix: 0.0.0.0/0
+    nexthop: 100.64.0.1
+    policy: dst-ip
   Vpc/home Logical_Router_Policy 1:
     in: <Vpc/home Logical_Router>
     priority: 17000
@@ -15,15 +20,15 @@ rows:
     priority: 17500
     match: ip4.dst == {10.96.0.0/16}
     action: drop
-  Vpc/home Logical_Router_Static_Route:
-    in: <Vpc/home Logical_Router>
-    ip_prefix: 0.0.0.0/0
-    nexthop: 100.64.0.1
-    policy: dst-ip
   Vpc/home Logical_Router_Policy 3:
     in: <Vpc/home Logical_Router>
     priority: 1
     match: ip4
+    action: drop
+  Vpc/home Logical_Router_Policy 4:
+    in: <Vpc/home Logical_Router>
+    priority: 10500
+    match: ip4.src == 100.64.0.0/16
     action: drop
   Vpc/home Port_Group:
     name: <Vpc/home Port_Group>
@@ -31,11 +36,6 @@ rows:
       vpc: home
     ports:
       - <Subnet/home Logical_Switch_Port>
-  Vpc/home Logical_Router_Policy 4:
-    in: <Vpc/home Logical_Router>
-    priority: 10500
-    match: ip4.src == 100.64.0.0/16
-    action: drop
   Vpc/home Logical_Switch:
     name: join/home
     load_balancer_group:
@@ -67,6 +67,11 @@ rows:
     name: vpc/attached
   Vpc/attached Load_Balancer_Group:
     name: laws/Vpc/attached
+  Vpc/attached Logical_Router_Static_Route 1:
+    in: <Vpc/attached Logical_Router>
+    ip_prefix: 0.0.0.0/0
+    nexthop: 100.65.0.1
+    policy: dst-ip
   Vpc/attached Logical_Router_Policy 1:
     in: <Vpc/attached Logical_Router>
     priority: 17000
@@ -77,27 +82,32 @@ rows:
     priority: 17500
     match: ip4.dst == {10.96.0.0/29, 10.96.0.8/31, 10.96.0.11/32, 10.96.0.12/30, 10.96.0.16/28, 10.96.0.32/27, 10.96.0.64/26, 10.96.0.128/25, 10.96.1.0/24, 10.96.2.0/23, 10.96.4.0/22, 10.96.8.0/21, 10.96.16.0/20, 10.96.32.0/19, 10.96.64.0/18, 10.96.128.0/17}
     action: drop
-  Vpc/attached Logical_Router_Static_Route 1:
-    in: <Vpc/attached Logical_Router>
-    ip_prefix: 0.0.0.0/0
-    nexthop: 100.65.0.1
-    policy: dst-ip
   Vpc/attached Logical_Router_Policy 3:
     in: <Vpc/attached Logical_Router>
     priority: 1
     match: ip4
     action: drop
+  Vpc/attached Logical_Router_Policy 4:
+    in: <Vpc/attached Logical_Router>
+    priority: 10500
+    match: ip4.src == 100.65.0.0/16
+    action: drop
+  Vpc/attached Logical_Router_Policy 5:
+    in: <Vpc/attached Logical_Router>
+    priority: 17000
+    match: ip4.dst == {169.254.128.0/30, 10.96.0.10/32}
+    action: allow
+  Vpc/attached Logical_Router_Policy 6:
+    in: <Vpc/attached Logical_Router>
+    priority: 17000
+    match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
+    action: allow
   Vpc/attached Port_Group:
     name: <Vpc/attached Port_Group>
     external_ids:
       vpc: attached
     ports:
       - <Subnet/attached Logical_Switch_Port>
-  Vpc/attached Logical_Router_Policy 4:
-    in: <Vpc/attached Logical_Router>
-    priority: 10500
-    match: ip4.src == 100.65.0.0/16
-    action: drop
   Vpc/attached Logical_Switch 1:
     name: join/attached
     load_balancer_group:
@@ -153,16 +163,6 @@ rows:
     ip_prefix: 10.96.0.10/32
     nexthop: 169.254.128.2
     policy: dst-ip
-  Vpc/attached Logical_Router_Policy 5:
-    in: <Vpc/attached Logical_Router>
-    priority: 17000
-    match: ip4.dst == {169.254.128.0/30, 10.96.0.10/32}
-    action: allow
-  Vpc/attached Logical_Router_Policy 6:
-    in: <Vpc/attached Logical_Router>
-    priority: 17000
-    match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
-    action: allow
   Vpc/private Logical_Router:
     name: vpc/private
   Vpc/private Load_Balancer_Group:

@@ -25,93 +25,131 @@ rows:
     policy: src-ip
   Vpc/a Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
-    priority: 32602
+    priority: 18220
     match: (tcp.dst == 25)
     action: drop
-    nexthops: []
   Vpc/a Logical_Router_Policy 2:
     in: <Vpc/a Logical_Router>
-    priority: 32453
+    priority: 17987
     match: ip4 && ip4.src == {10.1.0.0/25} && ip4.dst == {203.0.113.0/24}
     action: reroute
     nexthops:
       - 10.1.0.9
   Vpc/a Logical_Router_Policy 3:
     in: <Vpc/a Logical_Router>
-    priority: 32452
+    priority: 17986
     match: ip4 && ip4.src == {10.1.0.0/25} && ip4.dst == {203.0.113.0/24}
     action: drop
   Vpc/a Logical_Router_Policy 4:
     in: <Vpc/a Logical_Router>
-    priority: 32316
-    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && (ip4.dst == {10.1.0.0/24, 100.64.0.0/16, 192.0.2.11/32, 192.168.0.0/16} || ip4.src == {10.1.0.128/25})
-    action: allow
+    priority: 17985
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.dst == {10.96.0.0/16}
+    action: drop
   Vpc/a Logical_Router_Policy 5:
     in: <Vpc/a Logical_Router>
-    priority: 32304
-    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.src == 100.64.0.0/16
-    action: drop
-    nexthops: []
-  Vpc/a Logical_Router_Policy 6:
-    in: <Vpc/a Logical_Router>
-    priority: 32303
-    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && is_chassis_resident("join/a/node/n1")
-    action: reroute
-    nexthops:
-      - 100.64.0.2
-  Vpc/a Logical_Router_Policy 7:
-    in: <Vpc/a Logical_Router>
-    priority: 32316
+    priority: 17984
     match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4 && pkt.mark == 42 && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.64.0.2
+  Vpc/a Logical_Router_Policy 6:
+    in: <Vpc/a Logical_Router>
+    priority: 17983
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.dst == {100.64.0.0/16, 192.168.0.0/16}
+    action: allow
+  Vpc/a Logical_Router_Policy 7:
+    in: <Vpc/a Logical_Router>
+    priority: 17983
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.src == {10.1.0.128/25}
+    action: allow
   Vpc/a Logical_Router_Policy 8:
     in: <Vpc/a Logical_Router>
-    priority: 32316
+    priority: 17983
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.dst == 10.1.0.0/24
+    action: allow
+  Vpc/a Logical_Router_Policy 9:
+    in: <Vpc/a Logical_Router>
+    priority: 17983
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.dst == 192.0.2.11
+    action: allow
+  Vpc/a Logical_Router_Policy 10:
+    in: <Vpc/a Logical_Router>
+    priority: 17982
     match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.64.0.2
-  Vpc/a Logical_Router_Policy 9:
-    in: <Vpc/a Logical_Router>
-    priority: 32302
-    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54))
-    action: drop
-  Vpc/a Logical_Router_Policy 10:
-    in: <Vpc/a Logical_Router>
-    priority: 17000
-    match: ip4.dst == {100.64.0.0/16, 192.168.0.0/16} || ip4.src == {10.1.0.128/25}
-    action: allow
   Vpc/a Logical_Router_Policy 11:
     in: <Vpc/a Logical_Router>
-    priority: 17000
-    match: ip6.dst == {fd00:100:64::/112, fd99::/48}
-    action: allow
+    priority: 17981
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.src == 100.64.0.0/16
+    action: drop
   Vpc/a Logical_Router_Policy 12:
     in: <Vpc/a Logical_Router>
-    priority: 17500
-    match: ip4.dst == {10.96.0.0/16}
+    priority: 17980
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4 && is_chassis_resident("join/a/node/n1")
+    action: reroute
+    nexthops:
+      - 100.64.0.2
+  Vpc/a Logical_Router_Policy 13:
+    in: <Vpc/a Logical_Router>
+    priority: 17979
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4
     action: drop
+  Vpc/a Logical_Router_Policy 14:
+    in: <Vpc/a Logical_Router>
+    priority: 17752
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4
+    action: allow
   Vpc/a Logical_Router_Static_Route 5:
     in: <Vpc/a Logical_Router>
     ip_prefix: 0.0.0.0/0
     nexthop: 100.64.0.1
     policy: dst-ip
-  Vpc/a Logical_Router_Policy 13:
-    in: <Vpc/a Logical_Router>
-    priority: 1
-    match: ip4
-    action: drop
   Vpc/a Logical_Router_Static_Route 6:
     in: <Vpc/a Logical_Router>
     ip_prefix: ::/0
     nexthop: fd00:100:64::1
     policy: dst-ip
-  Vpc/a Logical_Router_Policy 14:
+  Vpc/a Logical_Router_Policy 15:
+    in: <Vpc/a Logical_Router>
+    priority: 17000
+    match: ip4.dst == {100.64.0.0/16, 192.168.0.0/16}
+    action: allow
+  Vpc/a Logical_Router_Policy 16:
+    in: <Vpc/a Logical_Router>
+    priority: 17000
+    match: ip6.dst == {fd00:100:64::/112, fd99::/48}
+    action: allow
+  Vpc/a Logical_Router_Policy 17:
+    in: <Vpc/a Logical_Router>
+    priority: 17000
+    match: ip4.src == {10.1.0.128/25}
+    action: allow
+  Vpc/a Logical_Router_Policy 18:
+    in: <Vpc/a Logical_Router>
+    priority: 17500
+    match: ip4.dst == {10.96.0.0/16}
+    action: drop
+  Vpc/a Logical_Router_Policy 19:
+    in: <Vpc/a Logical_Router>
+    priority: 1
+    match: ip4
+    action: drop
+  Vpc/a Logical_Router_Policy 20:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip6
+    action: drop
+  Vpc/a Logical_Router_Policy 21:
+    in: <Vpc/a Logical_Router>
+    priority: 10500
+    match: ip4.src == 100.64.0.0/16
+    action: drop
+  Vpc/a Logical_Router_Policy 22:
+    in: <Vpc/a Logical_Router>
+    priority: 10500
+    match: ip6.src == fd00:100:64::/112
     action: drop
   Vpc/a Port_Group:
     name: <Vpc/a Port_Group>
@@ -119,16 +157,6 @@ rows:
       vpc: a
     ports:
       - <Subnet/web Logical_Switch_Port>
-  Vpc/a Logical_Router_Policy 15:
-    in: <Vpc/a Logical_Router>
-    priority: 10500
-    match: ip4.src == 100.64.0.0/16
-    action: drop
-  Vpc/a Logical_Router_Policy 16:
-    in: <Vpc/a Logical_Router>
-    priority: 10500
-    match: ip6.src == fd00:100:64::/112
-    action: drop
   Vpc/a Logical_Switch:
     name: join/a
     load_balancer_group:

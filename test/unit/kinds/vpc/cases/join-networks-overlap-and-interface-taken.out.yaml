@@ -3,6 +3,16 @@ rows:
     name: vpc/a
   Vpc/a Load_Balancer_Group:
     name: laws/Vpc/a
+  Vpc/a Logical_Router_Static_Route 1:
+    in: <Vpc/a Logical_Router>
+    ip_prefix: 0.0.0.0/0
+    nexthop: 100.64.0.1
+    policy: dst-ip
+  Vpc/a Logical_Router_Static_Route 2:
+    in: <Vpc/a Logical_Router>
+    ip_prefix: ::/0
+    nexthop: fd00:100:64::1
+    policy: dst-ip
   Vpc/a Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 17000
@@ -18,30 +28,16 @@ rows:
     priority: 17500
     match: ip4.dst == {10.96.0.0/16}
     action: drop
-  Vpc/a Logical_Router_Static_Route 1:
-    in: <Vpc/a Logical_Router>
-    ip_prefix: 0.0.0.0/0
-    nexthop: 100.64.0.1
-    policy: dst-ip
   Vpc/a Logical_Router_Policy 4:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip4
     action: drop
-  Vpc/a Logical_Router_Static_Route 2:
-    in: <Vpc/a Logical_Router>
-    ip_prefix: ::/0
-    nexthop: fd00:100:64::1
-    policy: dst-ip
   Vpc/a Logical_Router_Policy 5:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip6
     action: drop
-  Vpc/a Port_Group:
-    name: <Vpc/a Port_Group>
-    external_ids:
-      vpc: a
   Vpc/a Logical_Router_Policy 6:
     in: <Vpc/a Logical_Router>
     priority: 10500
@@ -52,6 +48,10 @@ rows:
     priority: 10500
     match: ip6.src == fd00:100:64::/112
     action: drop
+  Vpc/a Port_Group:
+    name: <Vpc/a Port_Group>
+    external_ids:
+      vpc: a
   Vpc/a Logical_Switch:
     name: join/a
     load_balancer_group:
@@ -84,6 +84,11 @@ rows:
     name: vpc/d
   Vpc/d Load_Balancer_Group:
     name: laws/Vpc/d
+  Vpc/d Logical_Router_Static_Route:
+    in: <Vpc/d Logical_Router>
+    ip_prefix: 0.0.0.0/0
+    nexthop: 100.66.0.1
+    policy: dst-ip
   Vpc/d Logical_Router_Policy 1:
     in: <Vpc/d Logical_Router>
     priority: 17000
@@ -94,25 +99,20 @@ rows:
     priority: 17500
     match: ip4.dst == {10.96.0.0/16}
     action: drop
-  Vpc/d Logical_Router_Static_Route:
-    in: <Vpc/d Logical_Router>
-    ip_prefix: 0.0.0.0/0
-    nexthop: 100.66.0.1
-    policy: dst-ip
   Vpc/d Logical_Router_Policy 3:
     in: <Vpc/d Logical_Router>
     priority: 1
     match: ip4
     action: drop
-  Vpc/d Port_Group:
-    name: <Vpc/d Port_Group>
-    external_ids:
-      vpc: d
   Vpc/d Logical_Router_Policy 4:
     in: <Vpc/d Logical_Router>
     priority: 10500
     match: ip4.src == 100.66.0.0/16
     action: drop
+  Vpc/d Port_Group:
+    name: <Vpc/d Port_Group>
+    external_ids:
+      vpc: d
   Vpc/d Logical_Switch:
     name: join/d
     load_balancer_group:

@@ -5,6 +5,11 @@ rows:
       mcast_relay: "true"
   Vpc/media Load_Balancer_Group:
     name: laws/Vpc/media
+  Vpc/media Logical_Router_Static_Route:
+    in: <Vpc/media Logical_Router>
+    ip_prefix: 0.0.0.0/0
+    nexthop: 100.65.0.1
+    policy: dst-ip
   Vpc/media Logical_Router_Policy 1:
     in: <Vpc/media Logical_Router>
     priority: 17000
@@ -13,27 +18,27 @@ rows:
   Vpc/media Logical_Router_Policy 2:
     in: <Vpc/media Logical_Router>
     priority: 17000
-    match: ip4.mcast || ip6.mcast
+    match: ip4.dst == {224.0.0.0/4}
     action: allow
-  Vpc/media Logical_Router_Static_Route:
-    in: <Vpc/media Logical_Router>
-    ip_prefix: 0.0.0.0/0
-    nexthop: 100.65.0.1
-    policy: dst-ip
   Vpc/media Logical_Router_Policy 3:
+    in: <Vpc/media Logical_Router>
+    priority: 17000
+    match: ip6.dst == {ff00::/8}
+    action: allow
+  Vpc/media Logical_Router_Policy 4:
     in: <Vpc/media Logical_Router>
     priority: 1
     match: ip4
+    action: drop
+  Vpc/media Logical_Router_Policy 5:
+    in: <Vpc/media Logical_Router>
+    priority: 10500
+    match: ip4.src == 100.65.0.0/24
     action: drop
   Vpc/media Port_Group:
     name: <Vpc/media Port_Group>
     external_ids:
       vpc: media
-  Vpc/media Logical_Router_Policy 4:
-    in: <Vpc/media Logical_Router>
-    priority: 10500
-    match: ip4.src == 100.65.0.0/24
-    action: drop
   Vpc/media Logical_Switch:
     name: join/media
     load_balancer_group:

@@ -15,6 +15,16 @@ rows:
     priority: 1
     match: ip4
     action: drop
+  Vpc/red Logical_Router_Policy 2:
+    in: <Vpc/red Logical_Router>
+    priority: 17000
+    match: ip4.dst == {169.254.128.0/30}
+    action: allow
+  Vpc/red Logical_Router_Policy 3:
+    in: <Vpc/red Logical_Router>
+    priority: 17000
+    match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
+    action: allow
   Vpc/red Logical_Switch:
     name: link/red
   Vpc/red Logical_Switch_Port 1:
@@ -38,16 +48,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/red Logical_Router_Policy 2:
-    in: <Vpc/red Logical_Router>
-    priority: 17000
-    match: ip4.dst == {169.254.128.0/30}
-    action: allow
-  Vpc/red Logical_Router_Policy 3:
-    in: <Vpc/red Logical_Router>
-    priority: 17000
-    match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
-    action: allow
   Vpc/green Logical_Router:
     name: vpc/green
   Vpc/green Load_Balancer_Group:

@@ -16,6 +16,16 @@ rows:
     priority: 32452
     match: ip4 && ip4.src == {10.1.0.0/24} && ip4.dst == {0.0.0.0/5, 8.0.0.0/7, 10.0.0.0/16, 10.1.1.0/24, 10.1.2.0/23, 10.1.4.0/22, 10.1.8.0/21, 10.1.16.0/20, 10.1.32.0/19, 10.1.64.0/18, 10.1.128.0/17, 10.2.0.0/15, 10.4.0.0/14, 10.8.0.0/13, 10.16.0.0/12, 10.32.0.0/11, 10.64.0.0/10, 10.128.0.0/9, 11.0.0.0/8, 12.0.0.0/6, 16.0.0.0/4, 32.0.0.0/3, 64.0.0.0/3, 96.0.0.0/6, 100.0.0.0/10, 100.65.0.0/16, 100.66.0.0/15, 100.68.0.0/14, 100.72.0.0/13, 100.80.0.0/12, 100.96.0.0/11, 100.128.0.0/9, 101.0.0.0/8, 102.0.0.0/7, 104.0.0.0/5, 112.0.0.0/4, 128.0.0.0/3, 160.0.0.0/5, 168.0.0.0/8, 169.0.0.0/9, 169.128.0.0/10, 169.192.0.0/11, 169.224.0.0/12, 169.240.0.0/13, 169.248.0.0/14, 169.252.0.0/15, 169.254.64.0/19, 169.254.96.0/20, 169.254.112.0/22, 169.254.116.0/26, 169.254.116.64/27, 169.254.116.96/29, 169.254.116.104/30, 169.254.116.109/32, 169.254.116.110/31, 169.254.116.112/28, 169.254.116.128/25, 169.254.117.0/24, 169.254.118.0/23, 169.254.120.0/21, 169.254.128.0/17, 169.255.0.0/16, 170.0.0.0/7, 172.0.0.0/6, 176.0.0.0/4, 192.0.0.0/23, 192.0.2.0/29, 192.0.2.8/31, 192.0.2.10/32, 192.0.2.12/30, 192.0.2.16/28, 192.0.2.32/27, 192.0.2.64/26, 192.0.2.128/25, 192.0.3.0/24, 192.0.4.0/22, 192.0.8.0/21, 192.0.16.0/20, 192.0.32.0/19, 192.0.64.0/18, 192.0.128.0/17, 192.1.0.0/16, 192.2.0.0/15, 192.4.0.0/14, 192.8.0.0/13, 192.16.0.0/12, 192.32.0.0/11, 192.64.0.0/10, 192.128.0.0/9, 193.0.0.0/8, 194.0.0.0/7, 196.0.0.0/6, 200.0.0.0/5, 208.0.0.0/4, 224.0.0.0/3}
     action: drop
+  Vpc/a Logical_Router_Static_Route 1:
+    in: <Vpc/a Logical_Router>
+    ip_prefix: 0.0.0.0/0
+    nexthop: 100.64.0.1
+    policy: dst-ip
+  Vpc/a Logical_Router_Static_Route 2:
+    in: <Vpc/a Logical_Router>
+    ip_prefix: ::/0
+    nexthop: fd00:100:64::1
+    policy: dst-ip
   Vpc/a Logical_Router_Policy 3:
     in: <Vpc/a Logical_Router>
     priority: 17000
@@ -31,32 +41,16 @@ rows:
     priority: 17500
     match: ip4.dst == {10.96.0.0/16}
     action: drop
-  Vpc/a Logical_Router_Static_Route 1:
-    in: <Vpc/a Logical_Router>
-    ip_prefix: 0.0.0.0/0
-    nexthop: 100.64.0.1
-    policy: dst-ip
   Vpc/a Logical_Router_Policy 6:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip4
     action: drop
-  Vpc/a Logical_Router_Static_Route 2:
-    in: <Vpc/a Logical_Router>
-    ip_prefix: ::/0
-    nexthop: fd00:100:64::1
-    policy: dst-ip
   Vpc/a Logical_Router_Policy 7:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip6
     action: drop
-  Vpc/a Port_Group:
-    name: <Vpc/a Port_Group>
-    external_ids:
-      vpc: a
-    ports:
-      - <Subnet/web Logical_Switch_Port>
   Vpc/a Logical_Router_Policy 8:
     in: <Vpc/a Logical_Router>
     priority: 10500
@@ -67,6 +61,12 @@ rows:
     priority: 10500
     match: ip6.src == fd00:100:64::/112
     action: drop
+  Vpc/a Port_Group:
+    name: <Vpc/a Port_Group>
+    external_ids:
+      vpc: a
+    ports:
+      - <Subnet/web Logical_Switch_Port>
   Vpc/a Logical_Switch:
     name: join/a
     load_balancer_group:

@@ -3,6 +3,16 @@ rows:
     name: vpc/young
   Vpc/young Load_Balancer_Group:
     name: laws/Vpc/young
+  Vpc/young Logical_Router_Static_Route 1:
+    in: <Vpc/young Logical_Router>
+    ip_prefix: 0.0.0.0/0
+    nexthop: 100.64.0.1
+    policy: dst-ip
+  Vpc/young Logical_Router_Static_Route 2:
+    in: <Vpc/young Logical_Router>
+    ip_prefix: ::/0
+    nexthop: fd00:100:64::1
+    policy: dst-ip
   Vpc/young Logical_Router_Policy 1:
     in: <Vpc/young Logical_Router>
     priority: 17000
@@ -18,30 +28,16 @@ rows:
     priority: 17500
     match: ip4.dst == {10.96.0.0/16}
     action: drop
-  Vpc/young Logical_Router_Static_Route 1:
-    in: <Vpc/young Logical_Router>
-    ip_prefix: 0.0.0.0/0
-    nexthop: 100.64.0.1
-    policy: dst-ip
   Vpc/young Logical_Router_Policy 4:
     in: <Vpc/young Logical_Router>
     priority: 1
     match: ip4
     action: drop
-  Vpc/young Logical_Router_Static_Route 2:
-    in: <Vpc/young Logical_Router>
-    ip_prefix: ::/0
-    nexthop: fd00:100:64::1
-    policy: dst-ip
   Vpc/young Logical_Router_Policy 5:
     in: <Vpc/young Logical_Router>
     priority: 1
     match: ip6
     action: drop
-  Vpc/young Port_Group:
-    name: <Vpc/young Port_Group>
-    external_ids:
-      vpc: young
   Vpc/young Logical_Router_Policy 6:
     in: <Vpc/young Logical_Router>
     priority: 10500
@@ -52,6 +48,10 @@ rows:
     priority: 10500
     match: ip6.src == fd00:100:64::/112
     action: drop
+  Vpc/young Port_Group:
+    name: <Vpc/young Port_Group>
+    external_ids:
+      vpc: young
   Vpc/young Logical_Switch:
     name: join/young
     load_balancer_group:

@@ -18,6 +18,11 @@ rows:
     ip_prefix: fd00:7::/64
     nexthop: fd00:100:65::9
     policy: src-ip
+  Vpc/own-default Logical_Router_Static_Route 4:
+    in: <Vpc/own-default Logical_Router>
+    ip_prefix: ::/0
+    nexthop: fd00:100:65::1
+    policy: dst-ip
   Vpc/own-default Logical_Router_Policy 1:
     in: <Vpc/own-default Logical_Router>
     priority: 17000
@@ -26,32 +31,32 @@ rows:
   Vpc/own-default Logical_Router_Policy 2:
     in: <Vpc/own-default Logical_Router>
     priority: 17000
-    match: ip6.dst == {fd00:100:65::/112, 2001:db8::/32} || ip6.src == {fd00:7::/64}
+    match: ip6.dst == {fd00:100:65::/112, 2001:db8::/32}
     action: allow
-  Vpc/own-default Logical_Router_Static_Route 4:
-    in: <Vpc/own-default Logical_Router>
-    ip_prefix: ::/0
-    nexthop: fd00:100:65::1
-    policy: dst-ip
   Vpc/own-default Logical_Router_Policy 3:
+    in: <Vpc/own-default Logical_Router>
+    priority: 17000
+    match: ip6.src == {fd00:7::/64}
+    action: allow
+  Vpc/own-default Logical_Router_Policy 4:
     in: <Vpc/own-default Logical_Router>
     priority: 1
     match: ip6
+    action: drop
+  Vpc/own-default Logical_Router_Policy 5:
+    in: <Vpc/own-default Logical_Router>
+    priority: 10500
+    match: ip4.src == 100.65.0.0/24
+    action: drop
+  Vpc/own-default Logical_Router_Policy 6:
+    in: <Vpc/own-default Logical_Router>
+    priority: 10500
+    match: ip6.src == fd00:100:65::/112
     action: drop
   Vpc/own-default Port_Group:
     name: <Vpc/own-default Port_Group>
     external_ids:
       vpc: own-default
-  Vpc/own-default Logical_Router_Policy 4:
-    in: <Vpc/own-default Logical_Router>
-    priority: 10500
-    match: ip4.src == 100.65.0.0/24
-    action: drop
-  Vpc/own-default Logical_Router_Policy 5:
-    in: <Vpc/own-default Logical_Router>
-    priority: 10500
-    match: ip6.src == fd00:100:65::/112
-    action: drop
   Vpc/own-default Logical_Switch:
     name: join/own-default
     load_balancer_group:
@@ -83,17 +88,22 @@ rows:
   Vpc/by-source Logical_Router_Policy 1:
     in: <Vpc/by-source Logical_Router>
     priority: 17000
-    match: ip4.dst == {100.66.0.0/24} || ip4
+    match: ip4.dst == {100.66.0.0/24}
     action: allow
-  Vpc/by-source Port_Group:
-    name: <Vpc/by-source Port_Group>
-    external_ids:
-      vpc: by-source
   Vpc/by-source Logical_Router_Policy 2:
+    in: <Vpc/by-source Logical_Router>
+    priority: 17000
+    match: ip4
+    action: allow
+  Vpc/by-source Logical_Router_Policy 3:
     in: <Vpc/by-source Logical_Router>
     priority: 10500
     match: ip4.src == 100.66.0.0/24
     action: drop
+  Vpc/by-source Port_Group:
+    name: <Vpc/by-source Port_Group>
+    external_ids:
+      vpc: by-source
   Vpc/by-source Logical_Switch:
     name: join/by-source
     load_balancer_group:
@@ -128,30 +138,30 @@ rows:
     priority: 32677
     match: ip4 && ip4.dst == {198.51.100.0/24}
     action: drop
-  Vpc/rerouted Logical_Router_Policy 3:
-    in: <Vpc/rerouted Logical_Router>
-    priority: 17000
-    match: ip4.dst == {100.67.0.0/24}
-    action: allow
   Vpc/rerouted Logical_Router_Static_Route:
     in: <Vpc/rerouted Logical_Router>
     ip_prefix: 0.0.0.0/0
     nexthop: 100.67.0.1
     policy: dst-ip
+  Vpc/rerouted Logical_Router_Policy 3:
+    in: <Vpc/rerouted Logical_Router>
+    priority: 17000
+    match: ip4.dst == {100.67.0.0/24}
+    action: allow
   Vpc/rerouted Logical_Router_Policy 4:
     in: <Vpc/rerouted Logical_Router>
     priority: 1
     match: ip4
     action: drop
-  Vpc/rerouted Port_Group:
-    name: <Vpc/rerouted Port_Group>
-    external_ids:
-      vpc: rerouted
   Vpc/rerouted Logical_Router_Policy 5:
     in: <Vpc/rerouted Logical_Router>
     priority: 10500
     match: ip4.src == 100.67.0.0/24
     action: drop
+  Vpc/rerouted Port_Group:
+    name: <Vpc/rerouted Port_Group>
+    external_ids:
+      vpc: rerouted
   Vpc/rerouted Logical_Switch:
     name: join/rerouted
     load_balancer_group:
@@ -184,6 +194,16 @@ rows:
     priority: 1
     match: ip4
     action: drop
+  Vpc/by-gateway Logical_Router_Policy 2:
+    in: <Vpc/by-gateway Logical_Router>
+    priority: 17000
+    match: ip4.dst == {169.254.128.0/30}
+    action: allow
+  Vpc/by-gateway Logical_Router_Policy 3:
+    in: <Vpc/by-gateway Logical_Router>
+    priority: 17000
+    match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
+    action: allow
   Vpc/by-gateway Logical_Switch:
     name: link/by-gateway
   Vpc/by-gateway Logical_Switch_Port 1:
@@ -207,16 +227,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/by-gateway Logical_Router_Policy 2:
-    in: <Vpc/by-gateway Logical_Router>
-    priority: 17000
-    match: ip4.dst == {169.254.128.0/30}
-    action: allow
-  Vpc/by-gateway Logical_Router_Policy 3:
-    in: <Vpc/by-gateway Logical_Router>
-    priority: 17000
-    match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
-    action: allow
   Vpc/alone Logical_Router:
     name: vpc/alone
   Vpc/alone Load_Balancer_Group:

@@ -4,35 +4,14 @@ import type { VpcSpec } from '../../api/index.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { balancedServices } from '../../model/indexes.ts';
-import { familyOf, parseAddress } from '../../net/address.ts';
-import { type Cidr, contains, isInRanges, parseCidr, parseCidrs } from '../../net/cidr.ts';
-import type { Derivation, World } from '../../store/store.ts';
+import { familyOf } from '../../net/address.ts';
+import { type Cidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
 import { everything } from '../egress/egress.ts';
-import { egressOfInterface } from '../egress/egress-paths.ts';
-import { ipOfBackend } from './service-vpcs.ts';
-import { type Backend, endpointsOfService } from './services.ts';
-
-/**
- * Whether a Gateway serves a Service of type LoadBalancer: its address is one of an External Subnet. What its endpoints
- * send from the Service's target port then leaves through the Gateway.
- */
-export function isOnGateway(world: World<Inputs>, { pooled, ingress }: Inputs['Service']): boolean {
-  const cidrs = pooled ? world.derive(externalCidrs, '') : [];
-  return ingress.some((text) => {
-    const address = parseAddress(text);
-    return address !== undefined && cidrs.some((cidr) => contains(parseCidr(cidr)!, address));
-  });
-}
-
-/** The ranges of all External Subnets. */
-const externalCidrs: Derivation<Inputs, readonly string[]> = {
-  name: 'externalCidrs',
-  compute: (world) =>
-    world.all('Subnet').flatMap((name) => {
-      const { type, cidrs } = world.get('Subnet', name)!.spec;
-      return type === 'External' ? cidrs.filter((text) => parseCidr(text)) : [];
-    }),
-};
+import { isOnGateway } from '../services/on-gateway.ts';
+import { ipOfBackend } from '../services/service-vpcs.ts';
+import { type Backend, endpointsOfService } from '../services/services.ts';
+import { egressOfInterface } from './paths.ts';
 
 /** Whether an endpoint in a private Vpc can see the addresses of its clients: the Service asks for that, and its replies return through this node's link. */
 export function keepsClientAddresses(world: World<Inputs>, node: string, key: string, backend: Backend): boolean {

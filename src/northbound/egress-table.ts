@@ -1,0 +1,78 @@
+/** The rules of a Vpc's egress table as `Logical_Router_Policy` rows. */
+
+import { REPLY_MARK } from '../kernel/reply-flows.ts';
+import type { Family } from '../net/address.ts';
+import type { Uuid } from '../ovsdb/index.ts';
+import type { Owner, Row } from '../reconcile/output.ts';
+import { everything } from '../topology/egress/egress.ts';
+import type { Addresses, AddressSet, EgressRule, Traffic } from '../topology/egress-table/rule.ts';
+import { peerRangesSetOf } from './hybrid.ts';
+import { routerPortName } from './names.ts';
+import { onNode } from './nodes.ts';
+import { physicalPodsOf } from './pod-switch.ts';
+import { answeringPodsOf, floatingPodsOf, groupName, ipOf, type Northbound, routerOf, row, uuidOf } from './rows.ts';
+
+/** The ports of the pods that leave through an Egress. */
+export const egressGroupOf = (northbound: Northbound, egress: string): Uuid =>
+  uuidOf(northbound, 'Port_Group', `Egress/${egress}`);
+
+/**
+ * The rows of an object's rules.
+ * @param only a match that the packets must meet too
+ */
+export function egressTableRows(
+  context: Northbound,
+  owner: Owner,
+  vpc: string,
+  rules: readonly EgressRule[],
+  only?: string,
+): readonly Row[] {
+  return rules.flatMap((rule) => {
+    const { key, priority, action, nexthops } = rule;
+    if (action === undefined) return [];
+    const match = only === undefined ? matchOf(context, rule) : `${only} && ${matchOf(context, rule)}`;
+    const columns = { priority, match, action, ...(nexthops && { nexthops: new Set(nexthops) }) };
+    return row(context, 'Logical_Router_Policy', owner, key, columns, routerOf(context, vpc));
+  });
+}
+
+/** OVN's match for some traffic. */
+export function matchOf(context: Northbound, traffic: Traffic): string {
+  const { family, subnet, sources, sourcePort, destinations, within, isReplyToNode, node } = traffic;
+  const isIn = (field: 'src' | 'dst', addresses: Addresses = everything[family]): readonly string[] => {
+    const texts = [addresses].flat().map((each) => (typeof each === 'string' ? each : setName(context, each, family)));
+    if (texts.includes(everything[family])) return [];
+    return [`${ipOf(family)}.${field} == ${Array.isArray(addresses) ? `{${texts.join(', ')}}` : texts[0]}`];
+  };
+  const addresses = [...isIn('src', sources), ...isIn('dst', destinations), ...isIn('dst', within)];
+  const parts = [
+    subnet && `inport == "${routerPortName(subnet)}"`,
+    addresses.join(' && ') || ipOf(family),
+    sourcePort && `${sourcePort.protocol.toLowerCase()}.src == ${sourcePort.port}`,
+    isReplyToNode && `pkt.mark == ${REPLY_MARK}`,
+    node && onNode(node.vpc, node.name),
+  ];
+  return parts.filter((part) => part !== undefined).join(' && ');
+}
+
+function setName(context: Northbound, set: AddressSet, family: Family): string {
+  const ofPorts = (group: Uuid): string => `$${groupName(group)}_${ipOf(family)}`;
+  switch (set.set) {
+    case 'egressPods':
+      return ofPorts(egressGroupOf(context, set.of));
+    case 'floatingPods':
+      return ofPorts(floatingPodsOf(context, set.of));
+    case 'physicalPods':
+      return ofPorts(physicalPodsOf(context, set.of));
+    case 'endpoints':
+      return ofPorts(answeringPodsOf(context, set.of, set.protocol, set.port));
+    case 'hybridPeers':
+      return `$${groupName(peerRangesSetOf(context, set.of))}`;
+    case 'nodes':
+      return `$${groupName(uuidOf(context, 'Address_Set', `Subnet/${set.of}`, `nodes/${family}`))}`;
+  }
+}
+
+/** What to add to a match, so that it is about these destinations only; `undefined` means all. */
+export const towards = (family: Family, networks: readonly string[] | undefined): string =>
+  networks ? ` && ${ipOf(family)}.dst == {${networks.join(', ')}}` : '';

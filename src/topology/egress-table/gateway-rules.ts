@@ -1,0 +1,97 @@
+/** The rules that send single pods to Gateways: the replies of Services, floating addresses and Egresses. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { keyOf } from '../../model/meta.ts';
+import { formatAddress } from '../../net/address.ts';
+import { canonicalCidrs } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { nexthopsOf } from '../egress/carriers.ts';
+import { egressWay, presentCarriers } from '../egress/egress-gateways.ts';
+import { floatingWay } from '../egress/floating-addresses.ts';
+import { type GatewayWay, gatewayWay } from '../egress/gateways.ts';
+import { routerPriority } from '../egress/priorities.ts';
+import { egressesOfVpc } from '../egress/selected-pods.ts';
+import { type SnatSpec, visibleAddresses } from '../egress/snat.ts';
+import { type AnswerPort, answerPorts } from '../services/gateway-endpoints.ts';
+import { type EgressRule, inEachFamily, type Path, type Traffic } from './rule.ts';
+
+const toGateway = ({ transit }: GatewayWay): Pick<EgressRule, 'action' | 'nexthops'> => ({
+  action: 'reroute',
+  nexthops: transit.map(({ gateway }) => formatAddress(gateway)),
+});
+
+/** What the endpoints of a Gateway's Services send from a port on which they serve. */
+export const fromEndpoints = (gateway: string, port: AnswerPort): Omit<Traffic, 'family'> => ({
+  sources: { set: 'endpoints', of: gateway, ...port },
+  sourcePort: port,
+});
+
+/** Pods that clients reach through a Gateway reply through it, whichever path their Subnet has. */
+export function gatewayRules(world: World<Inputs>, gateway: GatewayWay): readonly EgressRule[] {
+  const sources = { set: 'floatingPods', of: gateway.name } as const;
+  const replies = world.derive(answerPorts, gateway.name).map((port) => ({
+    key: `answers/${port.protocol}/${port.port}`,
+    priority: routerPriority.answers,
+    ...fromEndpoints(gateway.name, port),
+  }));
+  return [{ key: 'floating', priority: routerPriority.floating, sources }, ...replies].flatMap((rule) =>
+    inEachFamily({ ...rule, ...toGateway(gateway) }),
+  );
+}
+
+/** The rules of a floating address, by the key of its IP. They need rows only if the pod is not in the Gateway's set. */
+export function floatingRules(world: World<Inputs>, key: string): readonly EgressRule[] {
+  const way = world.derive(floatingWay, key);
+  if (way.state !== 'leads') return [];
+  const { gateway, translations, isPartial } = way;
+  const sources = translations.map(({ outside }) => outside);
+  return inEachFamily({
+    key: 'floating',
+    priority: routerPriority.floating,
+    sources: translations.map(({ inside }) => inside),
+    ...(isPartial ? toGateway(gateway) : { action: undefined }),
+    path: { through: 'gateways', gateways: [{ name: gateway.name, carries: gateway.ready, sources }] },
+  });
+}
+
+/** The rules of an Egress. Without a next hop of a family they drop, because no packet may leave with an unexpected source address. */
+export function egressRules(world: World<Inputs>, name: string): readonly EgressRule[] {
+  const egress = world.get('Egress', name);
+  const way = world.derive(egressWay, name);
+  if (!egress || way?.vpc === undefined) return [];
+  const carriers = presentCarriers(world, egress, way);
+  const path = throughGateways(world, egress.spec, carriers);
+  const rules = inEachFamily({
+    key: '',
+    priority: world.derive(egressesOfVpc, way.vpc).find((each) => each.name === name)?.place ?? 0,
+    sources: { set: 'egressPods', of: name },
+    destinations: egress.spec.destinations && canonicalCidrs(egress.spec.destinations),
+    action: 'drop',
+  });
+  return rules.flatMap((rule): readonly EgressRule[] => {
+    if (way.state === 'waiting') return [{ ...rule, action: undefined, path: { ...path, waiting: true } }];
+    const nexthops = nexthopsOf({ carriers, gateways: way.gateways }, rule.family);
+    if (nexthops.length === 0) return [{ ...rule, path }];
+    return [
+      { ...rule, action: 'reroute', nexthops, path },
+      // OVN ignores the first one as soon as the link to a Gateway is gone.
+      { ...rule, key: `rest/${rule.family}`, priority: routerPriority.egressRest },
+    ];
+  });
+}
+
+/** The path through the Gateways of a spec, or through the previous ones while those still carry the traffic. */
+export function throughGateways(world: World<Inputs>, spec: SnatSpec, carriers: readonly GatewayWay[]): Path {
+  const { gateways: wanted = [], snatService, snatExceptions } = spec;
+  const carrying = carriers.map(({ name }) => name);
+  const gateways = (carrying.every((name) => wanted.includes(name)) ? wanted : carrying).map((name) => {
+    const way = snatService ? carriers.find((each) => each.name === name) : world.derive(gatewayWay, name);
+    return { name, carries: carrying.includes(name), sources: visibleAddresses(spec, way) };
+  });
+  return {
+    through: 'gateways',
+    gateways,
+    ...(snatExceptions && { snatExceptions }),
+    ...(snatService && { service: keyOf(snatService) }),
+  };
+}

@@ -1,0 +1,42 @@
+/** The rules of a node in an attached Vpc. They match on that node only, so its pods need none of their own. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { formatAddress, parseAddress } from '../../net/address.ts';
+import { formatCidr } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { portAddresses } from '../addressing/physical-nodes.ts';
+import { nodeLocalRanges } from '../egress/node-local.ts';
+import { routerPriority } from '../egress/priorities.ts';
+import { type EgressRule, inEachFamily } from './rule.ts';
+
+/** The part of a rule that sends the packets of a node's pods to that node. */
+export function toOwnNode(
+  world: World<Inputs>,
+  name: string,
+  vpc: string,
+): Pick<EgressRule, 'node' | 'action' | 'nexthops'> {
+  return {
+    node: { name, vpc },
+    action: 'reroute',
+    nexthops: world.derive(portAddresses, name, vpc).map(formatAddress),
+  };
+}
+
+/** The rules. */
+export function nodeRules(world: World<Inputs>, node: string, vpc: string): readonly EgressRule[] {
+  const toNode = toOwnNode(world, node, vpc);
+  const local = world.derive(nodeLocalRanges, vpc).map(formatCidr);
+  const toItsAddresses = (world.get('Node', node)?.internalAddresses ?? [])
+    .flatMap((text) => parseAddress(text) ?? [])
+    .filter(({ family }) => world.derive(portAddresses, node, vpc).some((own) => own.family === family))
+    .map((address): EgressRule => {
+      const [family, destinations] = [address.family, formatAddress(address)];
+      return { key: `${vpc}/${destinations}`, family, priority: routerPriority.local, destinations, action: 'allow' };
+    });
+  return [
+    ...toItsAddresses,
+    ...inEachFamily({ ...toNode, key: vpc, priority: routerPriority.nodes }),
+    ...inEachFamily({ ...toNode, key: `${vpc}/replies`, priority: routerPriority.nodeReplies, isReplyToNode: true }),
+    ...inEachFamily({ ...toNode, key: `${vpc}/local`, priority: routerPriority.nodeLocal, destinations: local }),
+  ];
+}

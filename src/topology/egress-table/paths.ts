@@ -1,0 +1,98 @@
+/**
+ * The rules of the egress table by which one interface reaches the outside. The nodes, `why`, `plan`, the assertions and the topology page all ask
+ * here. An agent watches no Gateways, so its answers have only their names.
+ */
+
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import type { Family } from '../../net/address.ts';
+import { isInRanges, parseCidrs } from '../../net/cidr.ts';
+import { familyOfText } from '../../net/text.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { subnetNetwork } from '../addressing/subnets.ts';
+import { everything } from '../egress/egress.ts';
+import { floatingIPsOf } from '../egress/floating-addresses.ts';
+import { routerPriority } from '../egress/priorities.ts';
+import { egressesOfIP } from '../egress/selected-pods.ts';
+import { egressRules, floatingRules } from './gateway-rules.ts';
+import { type EgressRule, inEachFamily, networksAmong, type Path } from './rule.ts';
+import { pathOfSubnet, subnetRules } from './subnet-rules.ts';
+
+/** One path to the outside. */
+export interface EgressPath extends Path {
+  /** The object that chooses it: a floating address by the key of its IP, an Egress or a Subnet. */
+  readonly by: { readonly kind: 'IP' | 'Egress' | 'Subnet'; readonly name: string };
+  /** Absent: everything that no earlier path takes. */
+  readonly destinations?: readonly string[];
+}
+
+type Ranked = EgressPath & { readonly priority: number };
+
+/** The paths of an interface, by the key of its IP, in the order in which they apply. */
+export const egressOfInterface: Derivation<Inputs, readonly EgressPath[]> = {
+  name: 'egressOfInterface',
+  compute(world, key) {
+    const ip = world.get('IP', key);
+    if (!ip) return [];
+    const families = familiesOf(world, ip.spec.subnet);
+    const egresses = world.derive(egressesOfIP, key).joined;
+    const paths = [
+      ...floatingPaths(world, key, ip, families),
+      ...egresses.flatMap((name) => pathsAmong(egressRules(world, name), { kind: 'Egress', name }, families)),
+      ...world.derive(pathsOfSubnet, ip.spec.subnet),
+    ].sort((a, b) => b.priority - a.priority);
+    const last = paths.findIndex(({ destinations, waiting }) => !destinations && !waiting);
+    return paths.slice(0, last + 1).map(({ priority: _, ...path }) => path);
+  },
+};
+
+/** The path that applies to a destination. Its Gateways have the one source address that the destination sees, or none without SNAT. */
+export function pathTowards(paths: readonly EgressPath[], address: string): EgressPath | undefined {
+  const path = paths.find(({ destinations }) => !destinations || isInRanges(parseCidrs(destinations), address));
+  return (
+    path && withSourcesIn(path, isInRanges(parseCidrs(path.snatExceptions), address) ? [] : [familyOfText(address)])
+  );
+}
+
+/** The paths that all pods of a Subnet have. The last one takes what no other rule has taken. */
+export const pathsOfSubnet: Derivation<Inputs, readonly Ranked[]> = {
+  name: 'pathsOfSubnet',
+  compute(world, name) {
+    const rest = inEachFamily({ key: '', priority: 0, action: undefined, path: pathOfSubnet(world, name) });
+    return pathsAmong([...subnetRules(world, name), ...rest], { kind: 'Subnet', name }, familiesOf(world, name));
+  },
+};
+
+/** The status of the interface's IP names the Gateway, so that the agent of its node knows it too. */
+function floatingPaths(world: World<Inputs>, key: string, ip: IPFacts, families: readonly Family[]): readonly Ranked[] {
+  if (ip.gateway === undefined) return [];
+  const paths = floatingIPsOf(world, key).flatMap(({ name }) =>
+    pathsAmong(floatingRules(world, name), { kind: 'IP', name }, families),
+  );
+  if (paths.length > 0) return paths;
+  const gateways = [{ name: ip.gateway, carries: false, sources: [] }];
+  return [{ by: { kind: 'IP', name: '' }, through: 'gateways', gateways, priority: routerPriority.floating }];
+}
+
+/** Joins an object's rules of one priority into one path, for an interface with these families. */
+function pathsAmong(
+  rules: readonly EgressRule[],
+  by: EgressPath['by'],
+  families: readonly Family[],
+): readonly Ranked[] {
+  const paths = new Map(rules.flatMap(({ priority, path }) => (path ? [[priority, path] as const] : [])));
+  return [...paths].map(([priority, path]) => {
+    const own = rules.filter((rule) => rule.path && rule.priority === priority);
+    const served = families.filter((family) => own.some((rule) => rule.family === family));
+    const isForAll = served.length === families.length && own.every((rule) => !rule.destinations);
+    const destinations = own.flatMap((rule) => networksAmong(rule.destinations ?? everything[rule.family]));
+    return { ...withSourcesIn({ by, ...path }, served), ...(!isForAll && { destinations }), priority };
+  });
+}
+
+function withSourcesIn(path: EgressPath, families: readonly Family[]): EgressPath {
+  const isKept = (source: string): boolean => families.includes(familyOfText(source));
+  return { ...path, gateways: path.gateways.map((each) => ({ ...each, sources: each.sources.filter(isKept) })) };
+}
+
+const familiesOf = (world: World<Inputs>, subnet: string): readonly Family[] =>
+  (world.derive(subnetNetwork, subnet)?.families ?? []).map(({ family }) => family);

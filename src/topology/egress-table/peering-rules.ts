@@ -1,0 +1,62 @@
+/** The rules of a VpcPeering in one of its Vpcs. They keep the rules for egress from taking the packets for the peer. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { type Cidr, formatCidr, parseCidrs, without } from '../../net/cidr.ts';
+import { inFamily } from '../../net/text.ts';
+import type { World } from '../../store/store.ts';
+import { clusterLink } from '../clusters/links.ts';
+import { defaultRoutes, hasWayOut } from '../egress/egress.ts';
+import { routerPriority } from '../egress/priorities.ts';
+import type { PeeringSide } from '../peerings/peerings.ts';
+import type { RemotePeering } from '../peerings/remote.ts';
+import { type EgressRule, inEachFamily } from './rule.ts';
+
+/** The rules in the Vpc of `own`. */
+export function peeringRules(world: World<Inputs>, own: PeeringSide, other: PeeringSide): readonly EgressRule[] {
+  // The peering adds a route to these ranges for the sake of the pods there. The other hosts stay unreachable.
+  const toHosts = other.physical.flatMap(({ range }): readonly EgressRule[] => {
+    const destinations = withoutRoute(world, own.vpc, range).map(formatCidr);
+    if (destinations.length === 0) return [];
+    const key = `${own.vpc}/hosts/${formatCidr(range)}`;
+    return [{ key, family: range.family, priority: routerPriority.drop, destinations, action: 'drop' }];
+  });
+  return [...toPhysicalPods(own, other), ...toHosts, ...toRanges(world, own.vpc, own.vpc, other.routed)];
+}
+
+/** The rules of a peering with another cluster. */
+export function remotePeeringRules(
+  world: World<Inputs>,
+  { name, vpc, peerCidrs }: RemotePeering,
+): readonly EgressRule[] {
+  return world.derive(clusterLink, name) ? toRanges(world, vpc, 'vpc', peerCidrs) : [];
+}
+
+function toRanges(world: World<Inputs>, vpc: string, key: string, ranges: readonly Cidr[]): readonly EgressRule[] {
+  if (!world.derive(hasWayOut, vpc)) return [];
+  return inEachFamily({ key, priority: routerPriority.local, destinations: ranges.map(formatCidr), action: 'allow' });
+}
+
+/** A route to these pods' range would cut the sender off from the other hosts there. Senders that the peering does not offer would get no reply. */
+function toPhysicalPods(own: PeeringSide, other: PeeringSide): readonly EgressRule[] {
+  return [...new Set(other.physical.map(({ range }) => range.family))].flatMap((family) => {
+    const there = other.physical.filter(({ range }) => range.family === family);
+    return inEachFamily({
+      key: `${own.vpc}/pods`,
+      priority: routerPriority.peeredPods,
+      sources: own.reached.map(formatCidr),
+      destinations: [...new Set(there.map(({ subnet }) => subnet))].map((of) => ({ set: 'physicalPods', of })),
+      within: other.complete ? undefined : there.map(({ range }) => formatCidr(range)),
+      action: 'reroute',
+      nexthops: [other.address[family]],
+    });
+  });
+}
+
+/** The parts of a range to which a Vpc has no route. None if a route to the range would displace one of the Vpc's. */
+export function withoutRoute(world: World<Inputs>, vpc: string, range: Cidr): readonly Cidr[] {
+  if (world.derive(defaultRoutes, vpc).some(({ family }) => family === range.family)) return [];
+  const routes = world.get('Vpc', vpc)?.spec.staticRoutes ?? [];
+  const sources = routes.flatMap(({ source }) => source ?? []);
+  if (inFamily(range.family, sources).length > 0) return [];
+  return without(range, parseCidrs(routes.flatMap(({ destination }) => destination ?? [])));
+}

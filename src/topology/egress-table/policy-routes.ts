@@ -1,0 +1,72 @@
+/**
+ * The priorities of a Vpc's `policyRoutes`, which go before its egress table. A route with `Allow` exempts packets from the later routes, and
+ * changes nothing else. OVN applies only one policy to a packet, so such a route repeats the table for its packets.
+ */
+
+import type { VpcPolicyRoute } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Family } from '../../net/address.ts';
+import { type Cidr, overlaps, parseCidrs, without } from '../../net/cidr.ts';
+import { asNetwork, inFamily } from '../../net/text.ts';
+import type { World } from '../../store/store.ts';
+import { firstPolicyRoute, policyRoutePriority, routerPriority } from '../egress/priorities.ts';
+import type { EgressRule } from './rule.ts';
+import { networksAmong } from './rule.ts';
+import { egressTable } from './table.ts';
+
+/** The priorities that each of the 64 possible routes has in a Vpc with an `Allow` route. */
+const SPAN = Math.floor((routerPriority.platform - firstPolicyRoute) / 64);
+
+/** The lowest priority of a route's rows. */
+export function priorityOfRoute(routes: readonly VpcPolicyRoute[], { priority }: VpcPolicyRoute): number {
+  if (!routes.some(({ action }) => action === 'Allow')) return policyRoutePriority(priority);
+  return firstPolicyRoute + SPAN * routes.filter((other) => other.priority > priority).length;
+}
+
+/** The rules that an `Allow` route repeats. `offset` is the distance from the route's lowest priority. */
+export function repeatedRules(
+  world: World<Inputs>,
+  vpc: string,
+  family: Family,
+  route: VpcPolicyRoute,
+): readonly (EgressRule & { readonly offset: number })[] {
+  const rules = rulesFor(
+    world.derive(egressTable, vpc, family),
+    parseCidrs(inFamily(family, route.destinations ?? [])),
+  );
+  const priorities = [...new Set(rules.map(({ priority }) => priority))];
+  const all = rules.map((rule) => ({ ...rule, offset: SPAN - 1 - priorities.indexOf(rule.priority) }));
+  const fitting = all.filter(({ offset }) => offset > 0);
+  // The packets of rules that do not fit must not take another path.
+  const action = fitting.length < all.length ? 'drop' : 'allow';
+  return [...fitting, { key: '', family, priority: 0, offset: 0, action }];
+}
+
+/** The rules with rows that packets to these destinations can meet. Most routes are for destinations inside, which need no rule for each node. */
+function rulesFor(table: readonly EgressRule[], destinations: readonly Cidr[]): readonly EgressRule[] {
+  const withRows = table.filter(({ action }) => action !== undefined);
+  if (destinations.length === 0) return withRows;
+  const rangesOf = (rule: EgressRule): readonly Cidr[] => parseCidrs(networksAmong(rule.destinations).map(asNetwork));
+  const isMet = (range: Cidr): boolean => destinations.some((each) => overlaps(each, range));
+  const rules = withRows.filter((rule) => rangesOf(rule).length === 0 || rangesOf(rule).some(isMet));
+  const inside = rules.filter(({ action }) => action === 'allow').flatMap(rangesOf);
+  if (destinations.some((range) => without(range, inside).length > 0)) return rules;
+  // Nodes forward no clients from inside, apart from those behind static routes, for which `divertedClients` asks for SNAT.
+  return rules.filter(({ priority, isReplyToNode }) => priority >= routerPriority.local && !isReplyToNode);
+}
+
+/** What a priority in a Vpc's router stands for: a policy route, or a priority of the egress table. */
+export function originOfPriority(
+  world: World<Inputs>,
+  vpc: string,
+  family: Family,
+  priority: number,
+): VpcPolicyRoute | number {
+  const routes = world.get('Vpc', vpc)?.spec.policyRoutes ?? [];
+  const route = routes
+    .toSorted((a, b) => a.priority - b.priority)
+    .find((each) => priorityOfRoute(routes, each) <= priority);
+  if (route?.action !== 'Allow') return route ?? priority;
+  const offset = priority - priorityOfRoute(routes, route);
+  return repeatedRules(world, vpc, family, route).find((rule) => rule.offset === offset)?.priority ?? priority;
+}

@@ -1,0 +1,90 @@
+/** One rule of a Vpc's egress table: which packets it matches, where the Vpc's router sends them, and which source address they get. */
+
+import { bothFamilies, type Family } from '../../net/address.ts';
+import { familyOfText, inFamily } from '../../net/text.ts';
+import type { AnswerPort } from '../services/gateway-endpoints.ts';
+
+/** Addresses that OVN keeps in a set, so that a new member changes no rule. `of` names the object that owns the set. */
+export type AddressSet =
+  | { readonly set: 'egressPods' | 'floatingPods' | 'physicalPods' | 'hybridPeers' | 'nodes'; readonly of: string }
+  | ({ readonly set: 'endpoints'; readonly of: string } & AnswerPort);
+
+/** A network in canonical text, a set, or a list of these. */
+export type Addresses = string | AddressSet | readonly (string | AddressSet)[];
+
+/** The packets of a rule. An absent field matches all. */
+export interface Traffic {
+  readonly family: Family;
+  /** The Subnet from which they enter the router. */
+  readonly subnet?: string;
+  readonly sources?: Addresses | undefined;
+  readonly sourcePort?: AnswerPort;
+  readonly destinations?: Addresses | undefined;
+  /** Networks in which the destination must lie too. */
+  readonly within?: readonly string[] | undefined;
+  /** Only the replies that an agent has marked, because their connection came through the pod's node. */
+  readonly isReplyToNode?: true;
+  /** The node that routes them, which is the sender's. */
+  readonly node?: { readonly name: string; readonly vpc: string };
+}
+
+/** A Gateway of a path. */
+export interface PathGateway {
+  readonly name: string;
+  /** Whether the packets pass it now. */
+  readonly carries: boolean;
+  /** The source addresses that the outside sees, one of each family; empty without SNAT. */
+  readonly sources: readonly string[];
+}
+
+/** How packets leave the Vpc. */
+export interface Path {
+  /** `physical`: the router of the physical network that the interface is in. `nothing`: the packets are dropped. */
+  readonly through: 'node' | 'gateways' | 'physical' | 'nothing';
+  readonly gateways: readonly PathGateway[];
+  /** Destinations that see the pod's own address. */
+  readonly snatExceptions?: readonly string[];
+  /** It takes no packets until one of its Gateways is ready for the first time. */
+  readonly waiting?: true;
+  /** The Service, as `namespace/name`, whose external addresses are the source addresses. */
+  readonly service?: string;
+}
+
+/** One rule. */
+export interface EgressRule extends Traffic {
+  /** Unique among the rules of one object. The UUID of the rule's row follows from it, so it must never change. */
+  readonly key: string;
+  /** Of `routerPriority`. The largest that matches applies. */
+  readonly priority: number;
+  /** `allow` leaves the packets to the router's routes. A rule without an action needs no row, because other rows have its effect. */
+  readonly action: 'allow' | 'drop' | 'reroute' | undefined;
+  readonly nexthops?: readonly string[];
+  /** Present if `why`, `plan` and the assertions list the rule among a pod's paths to the outside. */
+  readonly path?: Path;
+}
+
+/** Splits a rule whose addresses are of any family. A family gets no rule if one of the rule's lists has no address of it. */
+export function inEachFamily(
+  rule: Omit<EgressRule, 'family'>,
+  families: readonly Family[] = bothFamilies,
+): readonly EgressRule[] {
+  return families.flatMap((family) => {
+    const own = {
+      sources: rule.sources && addressesIn(family, rule.sources),
+      destinations: rule.destinations && addressesIn(family, rule.destinations),
+      within: rule.within && inFamily(family, rule.within),
+      ...(rule.nexthops && { nexthops: inFamily(family, rule.nexthops) }),
+    };
+    if (Object.values(own).some((list) => Array.isArray(list) && list.length === 0)) return [];
+    return { ...rule, ...own, family, key: rule.key === '' ? family : `${rule.key}/${family}` };
+  });
+}
+
+function addressesIn(family: Family, addresses: Addresses): Addresses {
+  const own = [addresses].flat().filter((each) => typeof each !== 'string' || familyOfText(each) === family);
+  return Array.isArray(addresses) ? own : (own[0] ?? []);
+}
+
+/** The networks among some addresses. */
+export const networksAmong = (addresses: Addresses = []): readonly string[] =>
+  [addresses].flat().filter((each) => typeof each === 'string');

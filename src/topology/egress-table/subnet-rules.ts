@@ -1,0 +1,106 @@
+/** The rules of a Subnet. Their number does not depend on its pods. */
+
+import { isPhysical } from '../../model/addressing/physical.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { hybridSubnet, peerRanges } from '../../model/hybrid/hybrid-overlay.ts';
+import { canonicalCidrs } from '../../net/cidr.ts';
+import { linkEnds } from '../../net/internal-ranges.ts';
+import { familyOfText, inFamily } from '../../net/text.ts';
+import type { World } from '../../store/store.ts';
+import { nodeAddresses, nodePortsIn } from '../addressing/physical-nodes.ts';
+import { physicalRouterPort } from '../addressing/physical-subnets.ts';
+import { subnetNetwork } from '../addressing/subnets.ts';
+import { carriersOf, nexthopsOf, waysOf } from '../egress/carriers.ts';
+import { egressOf, hasWayOut, leavesByNodeLink, type SubnetEgress } from '../egress/egress.ts';
+import { forwardedHostsOf } from '../egress/forwarded-hosts.ts';
+import { routerPriority } from '../egress/priorities.ts';
+import { throughGateways } from './gateway-rules.ts';
+import { toOwnNode } from './node-rules.ts';
+import { type EgressRule, inEachFamily, type Path } from './rule.ts';
+
+/** The rules. */
+export function subnetRules(world: World<Inputs>, name: string): readonly EgressRule[] {
+  const { vpc, cidrs } = world.get('Subnet', name)?.spec ?? {};
+  if (vpc === undefined || !world.derive(hasWayOut, vpc)) return [];
+  const ranges = world.derive(subnetNetwork, name)?.families.map(({ text }) => text) ?? canonicalCidrs(cidrs);
+  const egress = world.derive(egressOf, name);
+  if (!egress) return ranges.flatMap((range) => physicalRules(world, name, vpc, range));
+  return [
+    ...hybridRules(world, name, vpc),
+    ...ranges.flatMap((range) => overlayRules(world, name, egress, range)),
+    ...forwardedRules(world, name, egress),
+  ];
+}
+
+/** The path of a Subnet's pods if nothing else applies to them. */
+export function pathOfSubnet(world: World<Inputs>, name: string): Path {
+  const subnet = world.get('Subnet', name);
+  if (isPhysical(subnet)) return { through: 'physical', gateways: [] };
+  const wanted = world.derive(egressOf, name);
+  // The status says what the rows do, also while the spec is invalid or waits for a Gateway.
+  const mode = subnet?.egressInForce?.mode ?? wanted?.mode;
+  if (!subnet || mode !== 'Centralized') return { through: mode === 'Distributed' ? 'node' : 'nothing', gateways: [] };
+  const { vpc = '', egress } = subnet.spec;
+  const carriers =
+    wanted?.mode === mode ? wanted.carriers : carriersOf(waysOf(world, vpc, subnet.egressInForce?.gateways ?? []));
+  return throughGateways(world, egress, carriers);
+}
+
+/** With the mode Distributed in an attached Vpc, the rules of the nodes take the packets. */
+function overlayRules(world: World<Inputs>, name: string, egress: SubnetEgress, range: string): readonly EgressRule[] {
+  const family = familyOfText(range);
+  const nexthops = world.derive(leavesByNodeLink, name) ? [linkEnds[family].node] : nexthopsOf(egress, family);
+  // Whatever becomes of the Gateways, nothing may leave through the nodes instead.
+  const stay = inEachFamily({ key: 'stay', priority: routerPriority.stay, sources: range, action: 'drop' });
+  return [
+    ...inEachFamily({ key: 'local', priority: routerPriority.local, destinations: range, action: 'allow' }),
+    ...inEachFamily({ key: 'egress', priority: routerPriority.gateways, sources: range, action: 'reroute', nexthops }),
+    ...(egress.mode === 'Distributed' ? [] : stay),
+  ];
+}
+
+/** The hosts behind the Subnet's pods. Routes can overlap, so a source address alone does not tell the Subnet. */
+function forwardedRules(world: World<Inputs>, subnet: string, egress: SubnetEgress): readonly EgressRule[] {
+  return world.derive(forwardedHostsOf, subnet).flatMap(({ family, leaving, staying }) => {
+    const stay = { priority: routerPriority.stay, subnet, sources: [...leaving, ...staying] };
+    const leave = { priority: routerPriority.gateways, subnet, sources: leaving, nexthops: nexthopsOf(egress, family) };
+    return [
+      ...inEachFamily({ ...stay, key: 'hosts/drop', action: 'drop' }),
+      ...inEachFamily({ ...leave, key: 'hosts/reroute', action: 'reroute' }),
+    ];
+  });
+}
+
+/** Packets for the peers of the hybrid overlay go to the sender's own node, whose kernel does the VXLAN. */
+function hybridRules(world: World<Inputs>, subnet: string, vpc: string): readonly EgressRule[] {
+  if (world.derive(hybridSubnet, '') !== subnet || world.derive(peerRanges, '').length === 0) return [];
+  const toPeers = {
+    key: '',
+    priority: routerPriority.hybrid,
+    destinations: { set: 'hybridPeers', of: subnet },
+  } as const;
+  return world.derive(nodePortsIn, vpc).flatMap(({ node }) => {
+    const [rule] = inEachFamily({ ...toPeers, ...toOwnNode(world, node, vpc) }, ['ipv4']);
+    return rule ? { ...rule, key: `hybrid/${node}` } : [];
+  });
+}
+
+/**
+ * On a physical network only the pods count as inside, because other hosts there have no route back to the Vpc. These pods reach all nodes through
+ * their own node, which applies SNAT, because another node would reply over the physical network.
+ */
+function physicalRules(world: World<Inputs>, name: string, vpc: string, range: string): readonly EgressRule[] {
+  if (!world.derive(physicalRouterPort, name)) return [];
+  const family = familyOfText(range);
+  const toPods = { priority: routerPriority.local, destinations: { set: 'physicalPods', of: name } } as const;
+  const toNodes = {
+    priority: routerPriority.nodeClients,
+    sources: range,
+    destinations: { set: 'nodes', of: name },
+  } as const;
+  const nodes = inFamily(family, world.derive(nodeAddresses, '')).length > 0 ? world.derive(nodePortsIn, vpc) : [];
+  return [
+    ...inEachFamily({ ...toPods, key: 'local', action: 'allow' }, [family]),
+    ...nodes.flatMap(({ node }) => inEachFamily({ ...toNodes, key: `node/${node}`, ...toOwnNode(world, node, vpc) })),
+  ];
+}

@@ -1,0 +1,65 @@
+/** The rules of the Vpc itself: what stays inside, the Service ranges, the links to the nodes, and a drop of the rest. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { canonicalCidrs, formatCidr, parseCidrs, without } from '../../net/cidr.ts';
+import { linkEnds } from '../../net/internal-ranges.ts';
+import type { World } from '../../store/store.ts';
+import { configOf, hasNodePorts, joinNetworkOf } from '../addressing/join-network.ts';
+import { isMulticastJoined } from '../addressing/multicast.ts';
+import { serviceLinkRanges } from '../addressing/service-links.ts';
+import { defaultRoutes, exposesServices, gatewaysIn, hasWayOut } from '../egress/egress.ts';
+import { routerPriority } from '../egress/priorities.ts';
+import { linkNetworks, unservedCidrs } from '../services/cluster-services.ts';
+import { tenantRangesIn } from '../services/tenant-sources.ts';
+import { type EgressRule, inEachFamily } from './rule.ts';
+
+/** The rules; none if nothing can leave the Vpc. */
+export function vpcRules(world: World<Inputs>, name: string): readonly EgressRule[] {
+  const vpc = world.get('Vpc', name);
+  if (!vpc || !world.derive(hasWayOut, name)) return [];
+  const isAttached = world.derive(hasNodePorts, name);
+  const join = isAttached ? (joinNetworkOf(world, vpc)?.cidrs ?? []).map(formatCidr) : [];
+  const routes = vpc.spec.staticRoutes ?? [];
+  const routed = canonicalCidrs(routes.flatMap(({ destination }) => destination ?? []));
+  const inside = { priority: routerPriority.local, action: 'allow' } as const;
+  const allow = (key: string, destinations: readonly string[]) => inEachFamily({ ...inside, key, destinations });
+  const drop = (key: string, priority: number, destinations: readonly string[]) =>
+    inEachFamily({ key, priority, destinations, action: 'drop' });
+  const replies = inEachFamily({
+    key: 'link/replies',
+    priority: routerPriority.nodeReplies,
+    isReplyToNode: true,
+    action: 'reroute',
+    nexthops: [linkEnds.ipv4.node, linkEnds.ipv6.node],
+  });
+  const withDefaultRoute = world.derive(defaultRoutes, name).map(({ family }) => family);
+  return [
+    ...allow('local', [...join, ...world.derive(tenantRangesIn, name).map(formatCidr), ...routed]),
+    ...inEachFamily({
+      ...inside,
+      key: 'sources',
+      sources: canonicalCidrs(routes.flatMap(({ source }) => source ?? [])),
+    }),
+    ...allow('multicast', world.derive(isMulticastJoined, name) ? ['224.0.0.0/4', 'ff00::/8'] : []),
+    // The switches do the load balancing, so a Service address that arrives here has no load balancer in this Vpc, or no endpoint on its node.
+    ...drop('services', routerPriority.unserved, canonicalCidrs(unservedCidrs(world, name))),
+    ...drop('service-ranges', routerPriority.serviceRanges, isAttached ? [] : guardedServiceRanges(world, name)),
+    ...inEachFamily({ key: 'drop', priority: routerPriority.drop, action: 'drop' }, withDefaultRoute),
+    // Only pods leave through the nodes, and not the nodes themselves.
+    ...join.flatMap((sources) =>
+      inEachFamily({ key: 'nodes', priority: routerPriority.stay, sources, action: 'drop' }),
+    ),
+    ...(exposesServices(world, name) ? replies : []),
+    ...allow('link', linkNetworks(world, name)),
+    // Only a private Vpc has a service link, and only an attached one has the other rule with this key.
+    ...allow('services', serviceLinkRanges(world, name)),
+  ];
+}
+
+/** The Service ranges that must not leave a private Vpc. The physical networks of its Gateways may use the same addresses, and stay reachable. */
+function guardedServiceRanges(world: World<Inputs>, vpc: string): readonly string[] {
+  const physical = gatewaysIn(world, vpc).flatMap(({ name }) =>
+    parseCidrs(world.get('Subnet', world.get('Gateway', name)?.spec.external.subnet ?? '')?.spec.cidrs),
+  );
+  return parseCidrs(configOf(world)?.spec.serviceCidrs).flatMap((range) => without(range, physical).map(formatCidr));
+}

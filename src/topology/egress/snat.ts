@@ -1,0 +1,52 @@
+/** Which source address a packet gets. The `NAT` rows, the egress table and the agents all ask here, each with the facts that it has. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { bothFamilies, type Family } from '../../net/address.ts';
+import { type Cidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
+import { familyOfText, inFamily } from '../../net/text.ts';
+import type { GatewayWay } from './gateways.ts';
+
+/** The spec of an Egress, or a Subnet's `egress`. */
+export type SnatSpec = Partial<Inputs['Egress']['spec'] & Inputs['Subnet']['spec']['egress']>;
+
+/** The SNAT of one Egress or Subnet at one Gateway. The agents' state files hold this type. */
+export interface SnatRule {
+  /** One address of each family; none with `snat: Disabled`. */
+  readonly addresses: readonly string[];
+  /** Absent: all. */
+  readonly destinations?: readonly Cidr[] | undefined;
+  readonly exceptions?: readonly Cidr[];
+}
+
+/** The source address of a family among a Gateway's addresses: the wanted one if the Gateway has it, else its first. */
+export function snatAddress(
+  { snat, snatAddresses }: SnatSpec,
+  ofGateway: readonly string[],
+  family: Family,
+): string | undefined {
+  const own = snat === 'Disabled' ? [] : inFamily(family, ofGateway);
+  return own.find((address) => snatAddresses?.includes(address)) ?? own[0];
+}
+
+/** The rule of a spec at a Gateway with these addresses. */
+export function snatRule(spec: SnatSpec, ofGateway: readonly string[]): SnatRule {
+  return {
+    addresses: bothFamilies.flatMap((family) => snatAddress(spec, ofGateway, family) ?? []),
+    destinations: spec.destinations && parseCidrs(spec.destinations),
+    exceptions: parseCidrs(spec.snatExceptions),
+  };
+}
+
+/** The source addresses that hosts outside see. */
+export const visibleAddresses = (spec: SnatSpec, gateway: GatewayWay | undefined): readonly string[] =>
+  snatRule(spec, gateway?.nodeAddresses ?? gateway?.addresses ?? []).addresses;
+
+/** The address that a peer sees of a pod; `undefined` if the rule is not about this peer. */
+export function sourceUnder(
+  { addresses, destinations, exceptions = [] }: SnatRule,
+  pod: string,
+  peer: string,
+): string | undefined {
+  if (isInRanges(exceptions, peer) || (destinations && !isInRanges(destinations, peer))) return undefined;
+  return inFamily(familyOfText(pod), addresses)[0] ?? pod;
+}
