@@ -1,28 +1,28 @@
 /** The OpenFlow messages and the nftables rule that hand a port over from the old pod of a migrating virtual machine to its new pod. */
-import { addFlow, resubmit } from './agent-flows.ts';
-import { basic, field, paddedMatch, word } from './flow-statistics.ts';
-import { packetOut } from './openflow.ts';
-import { extended } from './packet-ins.ts';
+import { resubmit } from '../openflow/actions.ts';
+import { ethTypes, ipProtocols, type Match } from '../openflow/fields.ts';
+import { cookies, priorities, tables } from '../openflow/ids.ts';
+import { flowMod, packetOut } from '../openflow/messages.ts';
 
 /** The flows expire after this time, so a cancelled migration or a stopped agent leaves nothing behind. */
 export const DROP_SECONDS = 3;
 
-const drop = (port: number, ...fields: readonly Buffer[]): Buffer =>
-  addFlow(
-    { cookie: 0x5375_626e_0000_0002n, table: 0, priority: 2000, seconds: DROP_SECONDS },
-    paddedMatch(field(basic(0), word(port)), ...fields),
-  );
+const drop = (match: Match): Buffer =>
+  flowMod('add', {
+    cookie: cookies.migrationDrop,
+    table: tables.input,
+    priority: priorities.migrationDrop,
+    timeoutSeconds: DROP_SECONDS,
+    match,
+  });
 
 /** Drops everything that an OpenFlow port sends. */
-export const dropAll = (port: number): Buffer => drop(port);
+export const dropAll = (inPort: number): Buffer => drop({ inPort });
 
 /** Drops resets without ACK, with which Linux answers a segment that has no socket. A refused or aborted connection has a reset with ACK. */
-export function dropStrayResets(port: number): Buffer {
-  const [etherType, protocol, tcpFlags] = [basic(5), basic(10), extended(34)];
-  const reset = [field(protocol, Buffer.of(6)), field(tcpFlags, Buffer.of(0, 4))];
-  return Buffer.concat(
-    ['0800', '86dd'].map((type) => drop(port, field(etherType, Buffer.from(type, 'hex')), ...reset)),
-  );
+export function dropStrayResets(inPort: number): Buffer {
+  const reset: Match = { ipProto: ipProtocols.tcp, tcpFlags: 0x04 };
+  return Buffer.concat([ethTypes.ipv4, ethTypes.ipv6].map((ethType) => drop({ inPort, ethType, ...reset })));
 }
 
 const refusalTable = 'table inet subnetes-migration';
@@ -47,5 +47,5 @@ export function announcement(port: number, mac: string): Buffer {
   const own = mac.replaceAll(':', '');
   const noAddress = '00000000';
   const parts = ['ffffffffffff', own, '8035', '0001080006040003', own, noAddress, own, noAddress];
-  return packetOut(Buffer.from(parts.join(''), 'hex'), resubmit(0, port));
+  return packetOut(Buffer.from(parts.join(''), 'hex'), resubmit(tables.input, port));
 }

@@ -1,26 +1,12 @@
-/** The packets that OVN's action `log` hands to controllers (ovs-fields(7); Open vSwitch's NXT_PACKET_IN2), and their headers. */
+/** The packets that OVN's action `log` hands to controllers, and their headers. */
 import { formatAddress } from '../net/address.ts';
-import { message, messageTypes, NICIRA } from './openflow.ts';
+import { numberOf } from '../openflow/bytes.ts';
+import { decodeFields } from '../openflow/fields.ts';
+import { readPacketIn } from '../openflow/replies.ts';
 
-const SET_CONFIG = 9;
-const SET_PACKET_IN_FORMAT = 16;
-const PACKET_IN2 = 30;
-/** Properties of that message. */
-const properties = { packet: 0, table: 3, metadata: 6, userdata: 7 } as const;
 /** OVN's ACTION_OPCODE_LOG. The ACL's name follows 8 bytes of header, the verdict and the severity. */
 const LOG = 7;
 const NAME_AT = 10;
-/** Fields of class NXM_1 with the destination of a connection as conntrack first saw it. */
-const original = { ipv4: 121, ipv6: 123, port: 125 } as const;
-
-/** Asks for packet-ins, with their userdata. A client of the bridge's socket gets none until it sets `miss_send_len`. */
-export function subscription(): Buffer {
-  const format = Buffer.alloc(12);
-  format.writeUInt32BE(NICIRA, 0);
-  format.writeUInt32BE(SET_PACKET_IN_FORMAT, 4);
-  format.writeUInt32BE(2, 8); // NXPIF_NXT_PACKET_IN2
-  return Buffer.concat([message(messageTypes.experimenter, format), message(SET_CONFIG, Buffer.from([0, 0, 0, 128]))]);
-}
 
 /** The headers of an IP packet. */
 export interface Headers {
@@ -44,29 +30,6 @@ export interface LoggedPacket extends Headers {
   readonly called?: { readonly address: string; readonly port: number };
 }
 
-/** A packet that a flow handed to controllers. */
-export interface PacketIn {
-  readonly frame: Buffer;
-  readonly table: number | undefined;
-  /** Registers and the like, for {@link eachField}. */
-  readonly metadata: Buffer;
-  readonly userdata: Buffer;
-}
-
-/** `undefined` for every other message. */
-export function readPacketIn(text: Buffer): PacketIn | undefined {
-  if (text.length < 16 || text[1] !== messageTypes.experimenter) return undefined;
-  if (text.readUInt32BE(8) !== NICIRA || text.readUInt32BE(12) !== PACKET_IN2) return undefined;
-  const found = new Map<number, Buffer>();
-  for (let at = 16; at + 4 <= text.length; ) {
-    const length = Math.max(4, text.readUInt16BE(at + 2));
-    found.set(text.readUInt16BE(at), text.subarray(at + 4, at + length));
-    at += Math.ceil(length / 8) * 8;
-  }
-  const read = (name: keyof typeof properties): Buffer => found.get(properties[name]) ?? Buffer.alloc(0);
-  return { frame: read('packet'), table: read('table')[0], metadata: read('metadata'), userdata: read('userdata') };
-}
-
 /** `undefined` for every other message, and for a packet without IP headers or ports to read. */
 export function readLoggedPacket(text: Buffer): LoggedPacket | undefined {
   const packet = readPacketIn(text);
@@ -82,36 +45,15 @@ export function readLoggedPacket(text: Buffer): LoggedPacket | undefined {
   return isTranslated ? { ...headers, acl, called } : { ...headers, acl };
 }
 
-/** Calls `take` for each field of a match (OpenFlow 1.3.5, 7.2.3.2), with class and number as `class << 7 | number`. */
-export function eachField(
-  fields: Buffer,
-  take: (field: number, value: Buffer, mask: Buffer | undefined) => void,
-): void {
-  for (let at = 0; at + 4 <= fields.length; ) {
-    const header = fields.readUInt32BE(at);
-    const end = at + 4 + (header & 0xff);
-    if (end > fields.length) return;
-    const middle = header & 0x100 ? (at + 4 + end) / 2 : end;
-    take(header >>> 9, fields.subarray(at + 4, middle), middle < end ? fields.subarray(middle, end) : undefined);
-    at = end;
-  }
-}
-
-/** A field of class NXM_1, as {@link eachField} names it. */
-export const extended = (number: number): number => (1 << 7) | number;
-
 function calledOf(metadata: Buffer): LoggedPacket['called'] {
-  let address: string | undefined;
-  let port = 0;
-  eachField(metadata, (field, value) => {
-    if (field === extended(original.ipv4) || field === extended(original.ipv6)) address = addressOf(value);
-    if (field === extended(original.port)) port = value.readUInt16BE(0);
-  });
-  return address === undefined ? undefined : { address, port };
+  const { ctIpv4Dst, ctIpv6Dst, ctPortDst = 0n } = decodeFields(metadata).values;
+  const family = ctIpv6Dst === undefined ? 'ipv4' : 'ipv6';
+  const value = ctIpv6Dst ?? ctIpv4Dst;
+  return value === undefined ? undefined : { address: formatAddress({ family, value }), port: Number(ctPortDst) };
 }
 
 const addressOf = (bytes: Buffer): string =>
-  bytes.length === 4 ? bytes.join('.') : formatAddress({ family: 'ipv6', value: BigInt(`0x${bytes.toString('hex')}`) });
+  bytes.length === 4 ? bytes.join('.') : formatAddress({ family: 'ipv6', value: numberOf(bytes) });
 
 /** The parts of an Ethernet frame with an IP packet. */
 export interface IPFrame {
@@ -124,7 +66,7 @@ export interface IPFrame {
   readonly rest: Buffer;
 }
 
-/** Reads an Ethernet frame, which a pod wrote and which may end anywhere. */
+/** Reads an Ethernet frame, which comes from a pod and may be truncated. */
 export function readIPFrame(frame: Buffer): IPFrame | undefined {
   const start = frame.length >= 18 && frame.readUInt16BE(12) === 0x8100 ? 18 : 14;
   if (frame.length < start + 20) return undefined;

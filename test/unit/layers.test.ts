@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 /** The lowest first. Folders of one layer don't know each other. */
 const layers: readonly (readonly string[])[] = [
   ['src/any-signal.ts', 'src/backoff.ts', 'src/log.ts', 'src/net'],
-  ['src/api', 'src/kube', 'src/ovsdb', 'src/store'],
+  ['src/api', 'src/kube', 'src/openflow', 'src/ovsdb', 'src/store'],
   ['src/constructs', 'src/generate', 'src/kernel', 'src/reconcile', 'src/southbound'],
   ['src/model'],
   ['src/topology'],

@@ -1,12 +1,14 @@
 /** While the node has a NodeFlows: reads the packets that ACLs log, and writes the first of each connection into its status. */
+
 import type { Socket } from 'node:net';
 import { kinds, type NodeFlows } from '../../../src/api/index.ts';
-import { meters, metersRequest } from '../../../src/kernel/flow-statistics.ts';
-import { readLoggedPacket, subscription } from '../../../src/kernel/packet-ins.ts';
+import { readLoggedPacket } from '../../../src/kernel/packet-ins.ts';
 import { type KubeClient, KubeError } from '../../../src/kube/index.ts';
 import type { Log } from '../../../src/log.ts';
 import { mostInBatch, pack, type Sighting, sightingMeters } from '../../../src/model/flows/sightings.ts';
 import { integrationBridge } from '../../../src/model/port-names.ts';
+import { metersRequest, subscription } from '../../../src/openflow/messages.ts';
+import { meters } from '../../../src/openflow/replies.ts';
 import { connectBridge, exchange } from '../host/bridge-socket.ts';
 import { CommandError } from '../host/command.ts';
 import { FirstPackets } from './first-packets.ts';

@@ -1,6 +1,6 @@
 /** The metric of the bytes that Gateways and floating addresses exchange with the outside. */
 import { Counter, type Registry } from 'prom-client';
-import type { MeterBytes } from '../../../src/kernel/flow-statistics.ts';
+import type { MeterBytes } from '../../../src/openflow/replies.ts';
 
 /** What the meter of one direction has counted since it was created. */
 export interface OutsideBytes extends MeterBytes {

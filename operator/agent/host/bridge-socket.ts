@@ -2,7 +2,7 @@
 import { writeSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { message, messageTypes } from '../../../src/kernel/openflow.ts';
+import { message, messageTypes } from '../../../src/openflow/messages.ts';
 import { CommandError } from './command.ts';
 
 /** What happens on a connection. */

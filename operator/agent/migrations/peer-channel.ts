@@ -1,10 +1,13 @@
 /** Carries frames between the agents at the two ends of a live migration, through OVN's tunnel. */
+
 import type { Socket } from 'node:net';
 import { kinds, type NodeNetwork } from '../../../src/api/index.ts';
-import { receivingFlow, transferSubscription } from '../../../src/kernel/conntrack/transfer.ts';
-import { readPacketIn } from '../../../src/kernel/packet-ins.ts';
+import { receivingFlow } from '../../../src/kernel/conntrack/transfer.ts';
 import { nodeNetworkFacts } from '../../../src/model/facts.ts';
 import { integrationBridge } from '../../../src/model/port-names.ts';
+import { controllerIds } from '../../../src/openflow/ids.ts';
+import { subscription } from '../../../src/openflow/messages.ts';
+import { readPacketIn } from '../../../src/openflow/replies.ts';
 import { connectBridge, exchange } from '../host/bridge-socket.ts';
 import type { Core } from '../task.ts';
 
@@ -34,7 +37,8 @@ export class PeerChannel {
         const packet = readPacketIn(text);
         if (packet) take(packet.frame);
       };
-      this.#socket = connectBridge(integrationBridge, transferSubscription(), { message, done() {}, failed });
+      const request = subscription(controllerIds.connectionTransfer);
+      this.#socket = connectBridge(integrationBridge, request, { message, done() {}, failed });
     }
     if (performance.now() < this.#renewAt) return;
     await exchange(integrationBridge, receivingFlow(await this.tunnel()), TIMEOUT_MS);

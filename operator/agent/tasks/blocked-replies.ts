@@ -1,12 +1,10 @@
 /** Resumes connections that a policy allows again, as src/kernel/blocked-replies.ts describes. */
+
 import type { Socket } from 'node:net';
-import {
-  blockingFlowsRequest,
-  flowChanges,
-  keepaliveOut,
-  replySubscription,
-} from '../../../src/kernel/blocked-replies.ts';
+import { blockingFlowsRequest, flowChanges, keepaliveOut } from '../../../src/kernel/blocked-replies.ts';
 import { integrationBridge } from '../../../src/model/port-names.ts';
+import { controllerIds } from '../../../src/openflow/ids.ts';
+import { subscription } from '../../../src/openflow/messages.ts';
 import { connectBridge, exchange } from '../host/bridge-socket.ts';
 import { CommandError } from '../host/command.ts';
 import { Poller } from '../host/poller.ts';
@@ -15,6 +13,7 @@ import type { Core, Task } from '../task.ts';
 /** Nothing reports the first blocked reply, nor that ovn-controller has deleted all flows. A server retransmits for minutes, so a gap only delays it. */
 const CHECK_MS = 5_000;
 
+const subscribe = subscription(controllerIds.blockedReplies);
 const ask = (request: Buffer): Promise<readonly Buffer[]> => exchange(integrationBridge, request, CHECK_MS);
 
 /** The task. */
@@ -39,7 +38,7 @@ export function blockedReplies({ options: { resumesConnections, onBug }, log }: 
     async (changes) => {
       if (!changes) return;
       if (!socket || socket.destroyed)
-        socket = connectBridge(integrationBridge, replySubscription(), { message: answer, done() {}, failed });
+        socket = connectBridge(integrationBridge, subscribe, { message: answer, done() {}, failed });
       if (changes.length > 0) await ask(Buffer.concat(changes)).catch(failed);
     },
   );

@@ -1,9 +1,11 @@
 /** Reads the meters of Gateways and floating addresses. A node that has no such rate asks nothing. */
 
-import { addressRequest, meterBytes, meterOfFlows, metersRequest } from '../../../src/kernel/flow-statistics.ts';
+import { addressRequest, meterOfFlows } from '../../../src/kernel/flow-statistics.ts';
 import { integrationBridge } from '../../../src/model/port-names.ts';
 import { outsideRatePriorities } from '../../../src/net/rate.ts';
 import { type RatedObject, ratedOnNode } from '../../../src/node/gateways/gateways-on-node.ts';
+import { metersRequest } from '../../../src/openflow/messages.ts';
+import { meterBytes } from '../../../src/openflow/replies.ts';
 import { type OutsideBytes, outsideByteMetrics } from '../gateways/byte-metrics.ts';
 import { exchange } from '../host/bridge-socket.ts';
 import { CommandError } from '../host/command.ts';
@@ -20,7 +22,7 @@ async function readBytes(rated: readonly RatedObject[]): Promise<readonly Outsid
   for (const { kind, key, address } of rated)
     for (const direction of ['ingress', 'egress'] as const) {
       const id = meterOfFlows(
-        await ask(addressRequest(address, direction === 'ingress' ? 'dst' : 'src')),
+        await ask(addressRequest(address, direction === 'ingress' ? 'Dst' : 'Src')),
         outsideRatePriorities[kind],
       );
       const bytes = id === undefined ? undefined : meters.get(id);

@@ -81,7 +81,3 @@ export function missingConnections(
     return replaces.every(({ state }) => state === 'unanswered') ? [{ connection, replaces }] : [];
   });
 }
-
-/** A number in network byte order. */
-export const bytesOf = (value: bigint, length: number): Buffer =>
-  Buffer.from(value.toString(16).padStart(2 * length, '0'), 'hex');

@@ -4,19 +4,19 @@
  *
  *   Ethernet header | version (16 bits) | length of the port's name (16) | the name | records
  */
-import { addFlow, halves, output, sendToAgent, subscriptionOf } from '../agent-flows.ts';
-import { basic, field, paddedMatch, word } from '../flow-statistics.ts';
-import { packetOut } from '../openflow.ts';
-import { bytesOf, type SocketAddress, type TrackedConnection } from './entries.ts';
+import { output, toController } from '../../openflow/actions.ts';
+import { bytesOf, numberOf, uint16, uint32 } from '../../openflow/bytes.ts';
+import { controllerIds, cookies, priorities, tables } from '../../openflow/ids.ts';
+import { flowMod, packetOut } from '../../openflow/messages.ts';
+import type { SocketAddress, TrackedConnection } from './entries.ts';
 
 /** IEEE 802's EtherType for local use. */
-const etherType = Buffer.from('88b5', 'hex');
-const ethernetHeader = Buffer.concat([Buffer.from('0a5b000000020a5b00000001', 'hex'), etherType]);
+const ETHER_TYPE = 0x88b5;
+const ethernetHeader = Buffer.concat([Buffer.from('0a5b000000020a5b00000001', 'hex'), uint16(ETHER_TYPE)]);
 const VERSION = 1;
 /** Stands in the place of the version in an {@link arrivalFrame}. */
 const ARRIVAL = 0x8001;
 const NAME_AT = ethernetHeader.length + 4;
-const CONTROLLER_ID = 0x5376;
 
 /** A record has the IP version, three addresses with their ports, the mark and the labels. */
 const SOCKET_BYTES = 18;
@@ -36,24 +36,24 @@ export function transferFrames({ port, connections }: Transfer): readonly Buffer
   const frames: Buffer[] = [];
   for (let at = 0; at < connections.length; at += RECORDS_PER_FRAME) {
     const records = connections.slice(at, at + RECORDS_PER_FRAME).map(recordOf);
-    frames.push(Buffer.concat([ethernetHeader, halves(VERSION, name.length), name, ...records]));
+    frames.push(Buffer.concat([ethernetHeader, uint16(VERSION), uint16(name.length), name, ...records]));
   }
   return frames;
 }
 
 /** Tells the old node that the guest of a port runs on the new node. It has no records. */
 export const arrivalFrame = (port: string): Buffer =>
-  Buffer.concat([ethernetHeader, halves(ARRIVAL, Buffer.byteLength(port)), Buffer.from(port)]);
+  Buffer.concat([ethernetHeader, uint16(ARRIVAL), uint16(Buffer.byteLength(port)), Buffer.from(port)]);
 
 function recordOf({ client, destination, server, mark, labels }: TrackedConnection): Buffer {
   const sockets = [client, destination, server].flatMap(({ address, port }) => [
     bytesOf(address.value, 16),
-    bytesOf(BigInt(port), 2),
+    uint16(port),
   ]);
   return Buffer.concat([
     Buffer.of(client.address.family === 'ipv4' ? 4 : 6),
     ...sockets,
-    word(mark),
+    uint32(mark),
     bytesOf(labels, 16),
   ]);
 }
@@ -70,7 +70,7 @@ export function readTransfer(frame: Buffer): Transfer | undefined {
 
 function readRecord(record: Buffer): TrackedConnection {
   const family = record[0] === 4 ? 'ipv4' : 'ipv6';
-  const number = (from: number, to: number): bigint => BigInt(`0x${record.toString('hex', from, to)}`);
+  const number = (from: number, to: number): bigint => numberOf(record.subarray(from, to));
   const socket = (index: number): SocketAddress => {
     const portAt = 1 + index * SOCKET_BYTES + 16;
     return {
@@ -91,11 +91,12 @@ function readRecord(record: Buffer): TrackedConnection {
 export const sendThrough = (tunnel: number, frame: Buffer): Buffer => packetOut(frame, output(tunnel));
 
 /** The flow that hands the frames from one tunnel to the agent. Adding it again renews it. */
-export function receivingFlow(tunnel: number): Buffer {
-  const flow = { cookie: 0x5375_626e_0000_0001n, table: 0, priority: 2000, seconds: 60 };
-  const [inPort, type, tunnelKey] = [basic(0), basic(5), basic(38)];
-  const match = paddedMatch(field(inPort, word(tunnel)), field(type, etherType), field(tunnelKey, Buffer.alloc(8)));
-  return addFlow(flow, match, sendToAgent(CONTROLLER_ID, 0xffff));
-}
-
-export const transferSubscription = (): Buffer => subscriptionOf(CONTROLLER_ID);
+export const receivingFlow = (tunnel: number): Buffer =>
+  flowMod('add', {
+    cookie: cookies.connectionTransfer,
+    table: tables.input,
+    priority: priorities.connectionTransfer,
+    timeoutSeconds: 60,
+    match: { inPort: tunnel, ethType: ETHER_TYPE, tunnelId: 0 },
+    actions: [toController(controllerIds.connectionTransfer, 0xffff)],
+  });

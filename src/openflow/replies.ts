@@ -1,0 +1,86 @@
+/** Decodes the messages that a bridge sends: statistics (OpenFlow 1.3.5, 7.3.5) and packets (NXT_PACKET_IN2). */
+import { NICIRA } from './actions.ts';
+import { paddedLength, readTlvs } from './bytes.ts';
+import { extensionTypes, type Meter, messageTypes, meterFlags, multipartTypes } from './messages.ts';
+
+/** The entries of all replies of one type. */
+function entriesOf(replies: readonly Buffer[], type: keyof typeof multipartTypes): readonly Buffer[] {
+  const lengthAt = type === 'meters' ? 4 : 0;
+  const entries: Buffer[] = [];
+  for (const reply of replies) {
+    if (reply[1] !== messageTypes.multipartReply || reply.readUInt16BE(8) !== multipartTypes[type]) continue;
+    for (let at = 16; at + 8 <= reply.length; at += entries.at(-1)!.length)
+      entries.push(reply.subarray(at, at + Math.max(8, reply.readUInt16BE(at + lengthAt))));
+  }
+  return entries;
+}
+
+/** The match and the instructions stay encoded, because callers skip most flows. */
+interface InstalledFlow {
+  readonly table: number;
+  readonly priority: number;
+  readonly cookie: bigint;
+  readonly packets: number;
+  readonly match: Buffer;
+  readonly instructions: Buffer;
+}
+
+/** Reads the replies to `flowsRequest`. */
+export const readFlows = (replies: readonly Buffer[]): readonly InstalledFlow[] =>
+  entriesOf(replies, 'flows').map((entry) => ({
+    table: entry.readUInt8(2),
+    priority: entry.readUInt16BE(12),
+    cookie: entry.readBigUInt64BE(24),
+    packets: Number(entry.readBigUInt64BE(32)),
+    match: entry.subarray(52, 48 + entry.readUInt16BE(50)),
+    instructions: entry.subarray(48 + paddedLength(entry.readUInt16BE(50))),
+  }));
+
+const singleBandCounters = (replies: readonly Buffer[]): readonly Buffer[] =>
+  entriesOf(replies, 'meters').filter(({ length }) => length === 56);
+
+/** The packet meters with one band, and how many packets exceeded their rates, from the replies to `metersRequest`. */
+export function meters(replies: readonly Buffer[]): readonly (Meter & { readonly exceeded: number })[] {
+  const counters = singleBandCounters(replies);
+  const exceeded = new Map(counters.map((each) => [each.readUInt32BE(0), Number(each.readBigUInt64BE(40))]));
+  return entriesOf(replies, 'meterConfigs')
+    .filter((each) => each.length === 24 && (each.readUInt16BE(2) & meterFlags.packetsPerSecond) !== 0)
+    .map((each) => {
+      const id = each.readUInt32BE(4);
+      return { id, rate: each.readUInt32BE(12), burst: each.readUInt32BE(16), exceeded: exceeded.get(id) ?? 0 };
+    });
+}
+
+export interface MeterBytes {
+  readonly passed: number;
+  readonly dropped: number;
+}
+
+/** The bytes of the meters with one band by their ids, from the replies to `metersRequest`. */
+export const meterBytes = (replies: readonly Buffer[]): ReadonlyMap<number, MeterBytes> =>
+  new Map(
+    singleBandCounters(replies).map((each) => {
+      const dropped = Number(each.readBigUInt64BE(48));
+      return [each.readUInt32BE(0), { passed: Number(each.readBigUInt64BE(24)) - dropped, dropped }];
+    }),
+  );
+
+/** A packet that a flow has sent to controllers. */
+interface PacketIn {
+  readonly frame: Buffer;
+  readonly table: number | undefined;
+  /** Registers and conntrack fields, for `decodeFields`. */
+  readonly metadata: Buffer;
+  readonly userdata: Buffer;
+}
+
+const properties = { packet: 0, table: 3, metadata: 6, userdata: 7 } as const;
+
+/** `undefined` for every other message. */
+export function readPacketIn(message: Buffer): PacketIn | undefined {
+  if (message.length < 16 || message[1] !== messageTypes.experimenter) return undefined;
+  if (message.readUInt32BE(8) !== NICIRA || message.readUInt32BE(12) !== extensionTypes.packetIn2) return undefined;
+  const body = message.subarray(16);
+  const read = (name: keyof typeof properties): Buffer => readTlvs(body, properties[name])[0] ?? Buffer.alloc(0);
+  return { frame: read('packet'), table: read('table')[0], metadata: read('metadata'), userdata: read('userdata') };
+}
