@@ -1,17 +1,22 @@
-/** Looks at something again and again, and keeps no process alive. */
+/** The milliseconds between the end of one round and the next, or a function that computes them from the round's duration. */
+type Pause = number | ((roundMs: number) => number);
+
+/** Lengthens the pause after a slow round, so that the work takes at most a quarter of the time. */
+export function atLeast(shortestMs: number): Pause {
+  return (roundMs) => Math.max(shortestMs, 3 * roundMs);
+}
+
+/** Repeats asynchronous work, one round at a time. Its timer does not keep the process alive. */
 export class Poller<T> {
   readonly #look: () => Promise<T>;
   readonly #judge: (seen: T) => void | Promise<void>;
-  readonly #intervalMs: number;
+  readonly #pause: Pause;
   #timer: NodeJS.Timeout | undefined;
   #stopped = false;
 
-  /**
-   * @param intervalMs the pause between the end of one round and the next
-   * @param judge gets what `look` has seen, unless the poller was stopped meanwhile. Neither may reject.
-   */
-  constructor(intervalMs: number, look: () => Promise<T>, judge: (seen: T) => void | Promise<void>) {
-    this.#intervalMs = intervalMs;
+  /** @param judge gets the result of `look`, unless the poller was stopped meanwhile. Neither may reject. */
+  constructor(pause: Pause, look: () => Promise<T>, judge: (seen: T) => void | Promise<void> = () => {}) {
+    this.#pause = pause;
     this.#look = look;
     this.#judge = judge;
   }
@@ -20,15 +25,22 @@ export class Poller<T> {
     void this.#round();
   }
 
+  runUntil(signal: AbortSignal): void {
+    signal.addEventListener('abort', () => this.stop());
+    if (!signal.aborted) this.start();
+  }
+
   stop(): void {
     this.#stopped = true;
     clearTimeout(this.#timer);
   }
 
   async #round(): Promise<void> {
+    const started = performance.now();
     const seen = await this.#look();
     if (this.#stopped) return;
     await this.#judge(seen);
-    if (!this.#stopped) this.#timer = setTimeout(() => this.start(), this.#intervalMs).unref();
+    const pauseMs = typeof this.#pause === 'number' ? this.#pause : this.#pause(performance.now() - started);
+    if (!this.#stopped) this.#timer = setTimeout(() => this.start(), pauseMs).unref();
   }
 }

@@ -12,9 +12,10 @@ import { exchange } from '../host/bridge-socket.ts';
 import { runCommand } from '../host/command.ts';
 import { NetlinkMonitor } from '../host/netlink-monitor.ts';
 import { reachable } from '../host/pod-netns.ts';
+import { atLeast, Poller } from '../host/poller.ts';
 import type { Core } from '../task.ts';
 import { PeerChannel, TIMEOUT_MS } from './peer-channel.ts';
-import { Rounds } from './rounds.ts';
+import { warnOnce } from './warn-once.ts';
 
 /** A line of `bridge monitor fdb` or `bridge fdb show` for a MAC that was learned behind KubeVirt's tap device. The device's own MAC is `permanent`. */
 const learnedFromGuest = /^[\da-f:]{17} dev tap0 master \S+\s*$/;
@@ -26,7 +27,10 @@ const REPEAT_MS = 500;
 
 export function awaitGuest(core: Core, { port, peer, addresses, sandbox }: MigratingPort): { stop(): Promise<void> } {
   const { database, log } = core;
-  const rounds = new Rounds((error) => log.warn('cannot announce a migrated machine', { port, error }));
+  const stopping = new AbortController();
+  const warn = warnOnce(stopping.signal, (error) => log.warn('cannot announce a migrated machine', { port, error }));
+  const repeat = (pauseMs: number, work: () => Promise<void>): void =>
+    new Poller(atLeast(pauseMs), () => work().catch(warn)).runUntil(stopping.signal);
   const channel = new PeerChannel(core, peer);
   let hasArrived = false;
   let tunnel: number | undefined;
@@ -42,7 +46,7 @@ export function awaitGuest(core: Core, { port, peer, addresses, sandbox }: Migra
   function arrive(): void {
     if (hasArrived) return;
     hasArrived = true;
-    void rounds.repeat(REPEAT_MS, announce);
+    repeat(REPEAT_MS, announce);
   }
 
   const bridge = [`--net=${reachable(sandbox.netns)}`, 'bridge'];
@@ -59,21 +63,21 @@ export function awaitGuest(core: Core, { port, peer, addresses, sandbox }: Migra
     protocol: 0,
     log,
     onChange(line) {
-      if (line === '') readLearned().catch(rounds.warn);
+      if (line === '') readLearned().catch(warn);
       else if (learnedFromGuest.test(line)) arrive();
     },
   });
-  monitor.startSupervised().then(readLearned).catch(rounds.warn);
-  void rounds.repeat(REPEAT_MS, async () => {
+  monitor.startSupervised().then(readLearned).catch(warn);
+  repeat(REPEAT_MS, async () => {
     tunnel = await channel.tunnel();
   });
-  void rounds.repeat(POLL_MS, async () => {
+  repeat(POLL_MS, async () => {
     if (!hasArrived && monitor.pid !== undefined && (await hasRestoredConnection(monitor.pid, addresses))) arrive();
   });
-  const hurried = hurryNeighbourDiscovery(sandbox).catch(rounds.warn);
+  const hurried = hurryNeighbourDiscovery(sandbox).catch(warn);
   return {
     async stop() {
-      rounds.stop();
+      stopping.abort();
       await monitor.stop();
       const restore = await hurried;
       // The pod of a failed migration may be gone.

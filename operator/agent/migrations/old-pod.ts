@@ -16,9 +16,10 @@ import type { MigratingPort } from '../../../src/node/pods/migrating-ports.ts';
 import { exchange } from '../host/bridge-socket.ts';
 import { runCommand } from '../host/command.ts';
 import { reachable } from '../host/pod-netns.ts';
+import { atLeast, Poller } from '../host/poller.ts';
 import type { Core } from '../task.ts';
 import { PeerChannel, TIMEOUT_MS } from './peer-channel.ts';
-import { Rounds } from './rounds.ts';
+import { warnOnce } from './warn-once.ts';
 
 const RENEWAL_MS = (DROP_SECONDS * 1000) / 3;
 
@@ -26,7 +27,8 @@ const RENEWAL_MS = (DROP_SECONDS * 1000) / 3;
 const printUnixSockets = 'while read -r line; do printf "%s\\n" "$line"; done </proc/net/unix';
 
 export function silenceOldPod(core: Core, { port, peer, sandbox }: MigratingPort): { stop(): Promise<void> } {
-  const rounds = new Rounds((error) =>
+  const stopping = new AbortController();
+  const warn = warnOnce(stopping.signal, (error) =>
     core.log.warn('cannot silence the old pod of a migrating machine', { port, error }),
   );
   const channel = new PeerChannel(core, peer);
@@ -48,7 +50,7 @@ export function silenceOldPod(core: Core, { port, peer, sandbox }: MigratingPort
   /** passt's listening sockets close too. A client whose SYN gets no answer repeats it, and then reaches the new pod. */
   async function addRule(): Promise<void> {
     await prepare();
-    if (!hasPasst || hasLeft || rounds.isStopped) return;
+    if (!hasPasst || hasLeft || stopping.signal.aborted) return;
     writingRule = inPod('nft', dropRefusals);
     await writingRule;
   }
@@ -56,7 +58,7 @@ export function silenceOldPod(core: Core, { port, peer, sandbox }: MigratingPort
   function take(frame: Buffer): void {
     if (hasLeft || !frame.subarray(0, arrival.length).equals(arrival)) return;
     hasLeft = true;
-    addFlows().catch(rounds.warn);
+    addFlows().catch(warn);
   }
 
   async function prepare(): Promise<void> {
@@ -66,10 +68,11 @@ export function silenceOldPod(core: Core, { port, peer, sandbox }: MigratingPort
     hasPasst = runsPasst(await inPod('dash', '-c', printUnixSockets));
   }
 
-  for (const work of [addRule, addFlows, () => channel.listen(take, rounds.warn)]) void rounds.repeat(RENEWAL_MS, work);
+  for (const work of [addRule, addFlows, () => channel.listen(take, warn)])
+    new Poller(atLeast(RENEWAL_MS), () => work().catch(warn)).runUntil(stopping.signal);
   return {
     async stop() {
-      rounds.stop();
+      stopping.abort();
       channel.close();
       // The pod stays if the migration has failed, and may be gone otherwise.
       await writingRule?.finally(() => inPod('nft', removeRefusalTable)).catch(() => undefined);

@@ -11,6 +11,7 @@ import { FlowReporter } from '../flows/reporter.ts';
 import { exchange } from '../host/bridge-socket.ts';
 import { CommandError } from '../host/command.ts';
 import { reachable } from '../host/pod-netns.ts';
+import { Poller } from '../host/poller.ts';
 import type { Core, Task } from '../task.ts';
 
 /** Milliseconds between two readings of the counters. */
@@ -71,8 +72,7 @@ export function dropCounts({ options, client, store: { world }, database, log }:
     ask: (request) => exchange(integrationBridge, request, COUNT_MS),
     isolating: (ip, direction) => policies.of(ip, direction, stopping.signal),
   });
-  let timer: NodeJS.Timeout | undefined;
-  const count = async (): Promise<void> => {
+  const poller = new Poller(COUNT_MS, async () => {
     try {
       policies.expire();
       for (const drops of await counters.read()) observeDrops(drops);
@@ -82,13 +82,6 @@ export function dropCounts({ options, client, store: { world }, database, log }:
       // The next reading has these packets too.
       log.debug('cannot count dropped packets', { error });
     }
-    if (!stopping.signal.aborted) timer = setTimeout(count, COUNT_MS);
-  };
-  return {
-    run: () => void count(),
-    stop() {
-      stopping.abort();
-      clearTimeout(timer);
-    },
-  };
+  });
+  return { run: () => poller.runUntil(stopping.signal), stop: () => stopping.abort() };
 }

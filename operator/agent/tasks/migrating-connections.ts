@@ -17,8 +17,9 @@ import { datapathOf } from '../../../src/node/host/datapath.ts';
 import { type MigratingPort, migratingPorts } from '../../../src/node/pods/migrating-ports.ts';
 import { exchange } from '../host/bridge-socket.ts';
 import { askProgram } from '../host/control-socket.ts';
+import { atLeast, Poller } from '../host/poller.ts';
 import { PeerChannel, TIMEOUT_MS } from '../migrations/peer-channel.ts';
-import { Rounds } from '../migrations/rounds.ts';
+import { warnOnce } from '../migrations/warn-once.ts';
 import type { Core, Task } from '../task.ts';
 import { Workers } from '../workers.ts';
 
@@ -42,33 +43,35 @@ class ConnectionCopier {
   readonly #port: MigratingPort;
   readonly #received = new Map<string, TrackedConnection>();
   readonly #channel: PeerChannel;
-  readonly #rounds: Rounds;
+  readonly #stopping = new AbortController();
+  readonly #warn: (error: unknown) => void;
 
   constructor(core: Core, port: MigratingPort) {
     this.#core = core;
     this.#port = port;
     this.#channel = new PeerChannel(core, port.peer);
-    this.#rounds = new Rounds((error) =>
+    this.#warn = warnOnce(this.#stopping.signal, (error) =>
       core.log.warn('cannot copy all connections of a migrating machine', { port: port.port, error }),
     );
-    void this.#rounds.repeat(PAUSE_MS, () => (port.isSource ? this.#send() : this.#receive()));
+    const copy = (): Promise<void> => (port.isSource ? this.#send() : this.#receive()).catch(this.#warn);
+    new Poller(atLeast(PAUSE_MS), copy).runUntil(this.#stopping.signal);
   }
 
   stop(): void {
-    this.#rounds.stop();
+    this.#stopping.abort();
     this.#channel.close();
   }
 
   async #send(): Promise<void> {
     const tunnel = await this.#channel.tunnel();
     const established = (await this.#entries()).filter(({ state }) => state === 'established');
-    if (established.length > MAX_CONNECTIONS) this.#rounds.warn(`the machine has more than ${MAX_CONNECTIONS}`);
+    if (established.length > MAX_CONNECTIONS) this.#warn(`the machine has more than ${MAX_CONNECTIONS}`);
     const frames = transferFrames({ port: this.#port.port, connections: established.slice(0, MAX_CONNECTIONS) });
     await this.#write(frames.map((frame) => sendThrough(tunnel, frame)));
   }
 
   async #receive(): Promise<void> {
-    await this.#channel.listen((frame) => this.#take(frame), this.#rounds.warn);
+    await this.#channel.listen((frame) => this.#take(frame), this.#warn);
     const wanted = [...this.#received.values()];
     this.#received.clear();
     if (wanted.length === 0) return;
@@ -92,7 +95,7 @@ class ConnectionCopier {
 
   /** Ends early after a stop, because the zone may soon belong to another port. */
   async #write(messages: readonly Buffer[]): Promise<void> {
-    for (let at = 0; at < messages.length && !this.#rounds.isStopped; at += BATCH)
+    for (let at = 0; at < messages.length && !this.#stopping.signal.aborted; at += BATCH)
       await exchange(integrationBridge, Buffer.concat(messages.slice(at, at + BATCH)), TIMEOUT_MS);
   }
 }

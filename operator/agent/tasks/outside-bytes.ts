@@ -9,6 +9,7 @@ import { meterBytes } from '../../../src/openflow/replies.ts';
 import { type OutsideBytes, outsideByteMetrics } from '../gateways/byte-metrics.ts';
 import { exchange } from '../host/bridge-socket.ts';
 import { CommandError } from '../host/command.ts';
+import { Poller } from '../host/poller.ts';
 import type { Core, Task } from '../task.ts';
 
 /** Milliseconds between two readings. */
@@ -35,22 +36,13 @@ async function readBytes(rated: readonly RatedObject[]): Promise<readonly Outsid
 export function outsideBytes({ options: { registry, onBug }, node, store, log }: Core): Task {
   if (!registry) return {};
   const observeOutsideBytes = outsideByteMetrics(registry);
-  let timer: NodeJS.Timeout | undefined;
-  let isStopped = false;
-  const read = async (): Promise<void> => {
+  const poller = new Poller(READ_MS, async () => {
     try {
       observeOutsideBytes(await readBytes(store.world.derive(ratedOnNode, node)));
     } catch (error) {
       if (!(error instanceof CommandError)) return onBug(error);
       log.debug('cannot read the meters of Gateways and floating addresses', { error });
     }
-    if (!isStopped) timer = setTimeout(read, READ_MS);
-  };
-  return {
-    run: () => void read(),
-    stop() {
-      isStopped = true;
-      clearTimeout(timer);
-    },
-  };
+  });
+  return { run: () => poller.start(), stop: () => poller.stop() };
 }
