@@ -22,7 +22,6 @@ export const knownFaultMetric = (registry: Registry): Gauge =>
 /** The stage. It waits until ovn-northd has written its version. */
 export class KnownFaults {
   readonly #stage: Stage;
-  #timer: NodeJS.Timeout | undefined;
 
   constructor(context: StageContext, events: EventRecorder, registry: Registry) {
     const gauge = knownFaultMetric(registry);
@@ -40,8 +39,7 @@ export class KnownFaults {
           const note = `${warning.replace(/^./, (first) => first.toUpperCase())}.`;
           warnAbout(events, 'NetworkConfig', config.meta, { reason: 'OvnHasKnownFaults', note });
         }
-        clearTimeout(this.#timer);
-        this.#timer = setTimeout(() => this.#stage.again('NetworkConfig', key), REPEAT_MS).unref();
+        this.#stage.again('NetworkConfig', key, REPEAT_MS);
         return false;
       },
     });
@@ -53,7 +51,6 @@ export class KnownFaults {
 
   stop(): void {
     this.#stage.stop();
-    clearTimeout(this.#timer);
   }
 }
 

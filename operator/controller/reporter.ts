@@ -26,7 +26,7 @@ import { patchAt, replacing, Stage, type StageContext } from './stage.ts';
 
 /** Least milliseconds between two status writes of one object. */
 const INTERVAL_MS = 1000;
-/** Milliseconds for which the status of an object waits that is about to be ready. */
+/** Milliseconds by which the status write is delayed for an object that is about to be ready. */
 const PATIENCE_MS = 10_000;
 /** The same for an object that is being deleted: Ready=True may be wrong for two seconds at most, of which the queue needs some. */
 const LEAVING_MS = 1500;
@@ -51,8 +51,6 @@ export class Reporter {
   readonly #stage: Stage;
   /** When the status of an object began to wait. */
   readonly #waitingSince = new Map<string, { readonly at: number; readonly leaving: boolean }>();
-  /** The timers of objects that will become Stalled unless their problem ends. */
-  readonly #stallTimers = new Map<string, NodeJS.Timeout>();
 
   constructor(context: StageContext, events: EventRecorder) {
     this.#context = context;
@@ -79,14 +77,13 @@ export class Reporter {
   /** Writes nothing more. */
   stop(): void {
     this.#stage.stop();
-    for (const timer of this.#stallTimers.values()) clearTimeout(timer);
   }
 
   #isWritten(kind: KindName, key: string, said: Report): boolean {
     const present = this.#context.store.raw(kind, key) as Reported | undefined;
     if (!present || newStatus(kind, said, present)) return false;
     this.#waitingSince.delete(`${kind}/${key}`);
-    // A new leader must set its own timer for a grace period that another process began.
+    // A new leader must schedule the end of a grace period that another process began.
     return stallsAt(present.status?.conditions) === undefined;
   }
 
@@ -94,7 +91,9 @@ export class Reporter {
     const present = this.#context.store.raw(kind, key) as Reported | undefined;
     if (!present) return false;
     const status = newStatus(kind, said, present);
-    this.#scheduleStall(kind, key, (status ?? present.status)?.conditions);
+    // No change in the store marks the end of a grace period.
+    const graceEnd = stallsAt((status ?? present.status)?.conditions);
+    if (graceEnd !== undefined) this.#stage.again(kind, key, Math.max(1, graceEnd - Date.now()));
     if (!status) {
       this.#waitingSince.delete(`${kind}/${key}`);
       return false;
@@ -102,7 +101,7 @@ export class Reporter {
     const rest = this.#patience(`${kind}/${key}`, said, present, status.conditions);
     if (rest > 0) {
       // Asks again after the wait. If the status changes earlier, the stage calls this again.
-      setTimeout(() => this.#stage.again(kind, key), rest).unref();
+      this.#stage.again(kind, key, rest);
       return false;
     }
     // The patch waits for earlier writes of this process. A report from before them would undo them, for example the binding of an IP to a pod.
@@ -121,19 +120,7 @@ export class Reporter {
     return true;
   }
 
-  /** Reports again at the end of a grace period, because no change in the store marks that moment. */
-  #scheduleStall(kind: KindName, key: string, conditions: readonly Condition[] | undefined): void {
-    const id = `${kind}/${key}`;
-    const end = stallsAt(conditions);
-    if (end === undefined || this.#stallTimers.has(id)) return;
-    const reportAgain = (): void => {
-      this.#stallTimers.delete(id);
-      this.#stage.again(kind, key);
-    };
-    this.#stallTimers.set(id, setTimeout(reportAgain, Math.max(0, end - Date.now())).unref());
-  }
-
-  /** Milliseconds to wait before a report that is only not ready yet is written. */
+  /** Milliseconds to wait before writing a status that only says that the object is not ready yet. */
   #patience(id: string, said: Report, present: Reported, conditions: readonly Condition[]): number {
     const ready = findCondition(conditions, 'Ready');
     const before = findCondition(present.status?.conditions, 'Ready');

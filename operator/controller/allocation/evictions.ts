@@ -88,8 +88,7 @@ export class Evictions {
         continue;
       }
       if (performance.now() >= progress.notBefore) await this.#evict(pod, story, progress);
-      if (Number.isFinite(progress.notBefore))
-        setTimeout(() => this.#stage.again(kind, key), Math.max(0, progress.notBefore - performance.now())).unref();
+      if (Number.isFinite(progress.notBefore)) this.#stage.again(kind, key, progress.notBefore - performance.now());
     }
   }
 

@@ -86,7 +86,7 @@ export class VpcClaims {
         }),
       ),
     );
-    setTimeout(() => this.#stage.again('NetworkConfig', config), RETRY_MS).unref();
+    this.#stage.again('NetworkConfig', config, RETRY_MS);
   }
 
   async #grant(grant: NewGrant): Promise<void> {

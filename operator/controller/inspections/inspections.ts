@@ -81,8 +81,8 @@ export class Inspections {
       const answer = await this.#answer(namespace, question);
       await patchAt(this.#context, 'Inspection', key, (now) => ({ status: answeredStatus(now, answer) }), 'status');
     }
-    // Deletes it then.
-    setTimeout(() => this.#stage.again('Inspection', key), leftMs).unref();
+    // The next run deletes the expired Inspection.
+    this.#stage.again('Inspection', key, leftMs);
     return true;
   }
 

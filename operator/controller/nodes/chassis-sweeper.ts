@@ -74,7 +74,7 @@ export class ChassisSweeper {
         `the controller may not delete chassis ${name} of the deleted Node ${node} from OVN_Southbound, because the listener at its endpoint has a role. The bundled OVN deletes it by itself. With your own, name a listener without a role with --southbound, or run: ovn-sbctl chassis-del ${name}`,
         { error: error.details },
       );
-      setTimeout(() => this.#queue.add(node), RETRY_REFUSED_MS).unref();
+      this.#queue.add(node, RETRY_REFUSED_MS);
       return;
     }
     this.#chassis.delete(node);
