@@ -82,10 +82,11 @@ const ofService: Derivation<Inputs, readonly string[]> = {
       // An attached Vpc drops packets for an unserved ClusterIP before it tracks them, and its nodes serve every NodePort.
       const isPrivate = !world.derive(hasNodePorts, vpc);
       const peered = homes.includes(vpc) ? undefined : world.derive(peeredRanges, vpc);
+      const ofCluster = peered && scopesOf(world, key, false, peered);
+      const hasLocalPolicy = isPrivate && (service.internalLocal || service.externalLocal);
+      const ofLocal = hasLocalPolicy ? scopesOf(world, key, true, peered) : ofCluster;
       const keysOf = (destination: string, isLocal: boolean): readonly string[] =>
-        peered || (isLocal && isPrivate)
-          ? scopesOf(world, key, isLocal && isPrivate, peered).map((scope) => inScope(destination, scope))
-          : [destination];
+        (isLocal ? ofLocal : ofCluster)?.map((scope) => inScope(destination, scope)) ?? [destination];
       return service.ports.flatMap(({ protocol, port, nodePort }) => [
         ...(isPrivate ? clusterIPs : []).flatMap((address) =>
           keysOf(portKey(vpc, address, protocol, port), service.internalLocal),
