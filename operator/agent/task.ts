@@ -1,10 +1,12 @@
 /** What is a protocol and not a state is a task. Each gets the core of the agent, subscribes to what it needs, and is listed in tasks/index.ts. */
+
 import type { KubeClient } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { AgentInputs } from '../../src/node/facts.ts';
 import type { Line } from '../../src/reconcile/line.ts';
 import type { Store } from '../../src/store/store.ts';
 import type { AgentOptions } from './agent-options.ts';
+import type { ConnectionReconciler } from './connections/reconciler.ts';
 import type { FactsOf, Followed } from './followed.ts';
 import type { HostState } from './host-state.ts';
 import type { LocalDatabase } from './local-database.ts';
@@ -27,6 +29,7 @@ export interface Core {
   readonly ports: SandboxPorts;
   readonly host: HostState;
   readonly kernel: NodeKernel;
+  readonly connections: ConnectionReconciler;
   readonly readiness: Readiness;
   readonly watches: WatchChoice;
 }

@@ -1,5 +1,7 @@
 /** Entries of a connection table, as `conntrack -L` and `ovs-appctl dpctl/dump-conntrack` list them, and the arguments that delete one. */
+
 import { type Family, familyOf } from '../net/address.ts';
+import { hostPort } from '../net/text.ts';
 
 /** One direction of a connection. The ports are 0 for protocols without ports. */
 export interface Tuple {
@@ -21,23 +23,26 @@ export interface Connection {
   readonly isConnecting: boolean;
 }
 
-const tuplePattern = /\bsrc=([\da-f.:]+)[ ,]dst=([\da-f.:]+)(?:[ ,]sport=(\d+)[ ,]dport=(\d+))?/g;
+/** The `address:port` that the client sends to. */
+export const requestedOf = ({ original }: Connection): string => hostPort(original.destination, original.port);
+
+/** The `address:port` that answers. */
+export const endpointOf = ({ reply }: Connection): string => hostPort(reply.source, reply.sourcePort);
+
+const tuplePattern = String.raw`\bsrc=([\da-f.:]+)[ ,]dst=([\da-f.:]+)(?:[ ,]sport=(\d+)[ ,]dport=(\d+))?`;
+const entryPattern = new RegExp(String.raw`^(\w+)[ ,].*?${tuplePattern}.*?${tuplePattern}.*`, 'gm');
+
+function tupleOf([source = '', destination = '', sourcePort = '0', port = '0']: readonly string[]): Tuple {
+  return { source, destination, sourcePort: Number(sourcePort), port: Number(port) };
+}
 
 /** Reads either listing, and skips lines that are no entries. */
 export function* parseConnections(listing: string): Iterable<Connection> {
-  for (const [line, protocol = ''] of listing.matchAll(/^(\w+)[ ,].*/gm)) {
-    const [original, reply] = [...line.matchAll(tuplePattern)].map(
-      ([, source = '', destination = '', sourcePort = 0, port = 0]): Tuple => ({
-        source,
-        destination,
-        sourcePort: Number(sourcePort),
-        port: Number(port),
-      }),
-    );
-    const family = familyOf(original?.source ?? '');
-    if (!original || !reply || !family) continue;
+  for (const [line, protocol = '', ...fields] of listing.matchAll(entryPattern)) {
+    const [original, reply] = [tupleOf(fields), tupleOf(fields.slice(4))];
+    const family = familyOf(original.source);
     const zone = Number(/\bzone=(\d+)/.exec(line)?.[1] ?? 0);
-    yield { family, protocol, zone, original, reply, isConnecting: /\bSYN_SENT\b/.test(line) };
+    if (family) yield { family, protocol, zone, original, reply, isConnecting: /\bSYN_SENT\b/.test(line) };
   }
 }
 
@@ -66,3 +71,19 @@ export const kernelSelector = ({ family, protocol, zone, original, reply }: Conn
   ...['--reply-src', reply.source, '--reply-dst', reply.destination],
   ...(protocolsWithPorts.has(protocol) ? ['-p', protocol, '--orig-port-dst', String(original.port)] : []),
 ];
+
+/** The arguments of `conntrack -D` for the flows of all clients with the same destination and endpoint. */
+export const kernelEndpointSelector = ({ family, protocol, zone, original, reply }: Connection): readonly string[] => [
+  ...['-p', protocol, '-f', family, '--zone', String(zone)],
+  ...['--orig-dst', original.destination, '--orig-port-dst', String(original.port)],
+  ...['--reply-src', reply.source, '--reply-port-src', String(reply.sourcePort)],
+];
+
+/** The same for `dpctl/flush-conntrack`, in all zones. */
+export function switchEndpointSelector({ family, protocol, original, reply }: Connection): readonly string[] {
+  const ip = family === 'ipv4' ? 'ct_nw' : 'ct_ipv6';
+  return [
+    `${ip}_dst=${original.destination},ct_tp_dst=${original.port},ct_nw_proto=${protocolsWithPorts.get(protocol)}`,
+    `${ip}_src=${reply.source},ct_tp_src=${reply.sourcePort}`,
+  ];
+}

@@ -50,6 +50,10 @@ export function byService<I, V>(
 /** The entries of all shards. */
 export const entriesOf = <V>(all: ByService<V>): readonly (readonly [Key, V])[] => all.flatMap((shard) => [...shard]);
 
+/** The members of the sets of all Services. */
+export const membersOf = <T>(all: ByService<ReadonlySet<T>>): ReadonlySet<T> =>
+  new Set(entriesOf(all).flatMap(([, members]) => [...members]));
+
 /** The members that a Service has in one version of its set and lacks in another. Only the shards that differ are read. */
 export function* membersOnlyIn<T>(one: ByService<ReadonlySet<T>>, other: ByService<ReadonlySet<T>>): Iterable<T> {
   for (const [shard, services] of one.entries()) {

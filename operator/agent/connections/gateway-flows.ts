@@ -1,8 +1,8 @@
 /** Ends the flows through a node's Gateways that an edit has given another source address. Their next packet gets the new address. */
 
 import { type Egress, findCondition, type Subnet } from '../../../src/api/index.ts';
-import { type Connection, switchSelector } from '../../../src/kernel/connections.ts';
 import type { Log } from '../../../src/log.ts';
+import type { Search } from '../../../src/node/connections/check.ts';
 import {
   addressKey,
   type GatewaySnat,
@@ -13,14 +13,12 @@ import {
 } from '../../../src/node/connections/gateway-snat.ts';
 import { hasEarlierSource, isOutdated, type SnatRules } from '../../../src/node/connections/stale-snat.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
-import { datapathOf } from '../../../src/node/host/datapath.ts';
 import { gatewayRouterName } from '../../../src/northbound/names.ts';
 import { equal } from '../../../src/store/equal.ts';
 import type { Store } from '../../../src/store/store.ts';
-import { flushConnections } from '../host/control-socket.ts';
+import type { ConnectionReconciler } from './reconciler.ts';
 import { SavedRules } from './saved-rules.ts';
-import { type Found, resultOf, Sweeps } from './sweeps.ts';
-import { deleteEach, switchConnections } from './tables.ts';
+import type { Sweeps } from './sweeps.ts';
 
 /** The state of one Gateway before a change. */
 interface Earlier {
@@ -47,10 +45,13 @@ export class GatewayFlows {
   /** The addresses that had Egresses under the previous agent, and that no watch has shown yet. */
   #unseen = new Set<string>();
 
-  constructor(store: Store<AgentInputs>, folder: string, log: Log) {
+  constructor(store: Store<AgentInputs>, connections: ConnectionReconciler, folder: string, log: Log) {
     this.#saved = new SavedRules(folder, 'gateway-snat', log);
     this.#store = store;
-    this.#sweeps = new Sweeps((changes, signal) => this.#sweep(changes, signal), log);
+    this.#sweeps = connections.register((changes) => {
+      this.#changed.clear();
+      return this.#gateways.flatMap((gateway) => this.#search(gateway, changes) ?? []);
+    });
   }
 
   /** Reads the rules of the previous agent. Must be called first. */
@@ -70,7 +71,7 @@ export class GatewayFlows {
       if (!equal(before, gateway)) this.#record(before ?? gateway);
     }
     this.#gateways = gateways;
-    this.#saved.save({ gateways, pods: this.#pods });
+    this.#saved.save(() => ({ gateways, pods: this.#pods }));
   }
 
   /** Sets the Egresses of an address. A pod that starts or ends has no flows to correct, so only `isRunning` starts a search. */
@@ -82,12 +83,12 @@ export class GatewayFlows {
       if (isRunning && gateway.vpc === vpc && !this.#changed.has(gateway.name)) this.#record(gateway);
     if (egresses.length > 0) this.#pods.set(key, egresses);
     else this.#pods.delete(key);
-    this.#saved.save({ gateways: this.#gateways, pods: this.#pods });
+    this.#saved.save(() => ({ gateways: this.#gateways, pods: this.#pods }));
   }
 
-  /** Resolves when no search is under way. */
+  /** Resolves when no write is under way. */
   async stop(): Promise<void> {
-    await Promise.all([this.#sweeps.stop(), this.#saved.stop()]);
+    await this.#saved.stop();
   }
 
   #record(gateway: GatewaySnat): void {
@@ -104,35 +105,28 @@ export class GatewayFlows {
     return findCondition(object?.status?.conditions, 'Reconciling')?.status === 'True' ? 'awaited' : 'refused';
   }
 
-  async #sweep(changes: readonly Earlier[], signal: AbortSignal): Promise<Found> {
-    this.#changed.clear();
+  #search(gateway: GatewaySnat, changes: readonly Earlier[]): Search | undefined {
     const { world } = this.#store;
-    const datapath = datapathOf(world);
+    const earlier = changes
+      .filter((each) => each.gateway.name === gateway.name)
+      .map((each) => gatewaySnatRules(each.gateway, each.pods));
+    const zone = world.get('Zones', local)?.byPort.get(`${gatewayRouterName(gateway.name)}_snat`);
+    if (earlier.length === 0 || zone === undefined) return undefined;
     const isOfService = loadBalancerTraffic(world);
-    const stale: { readonly connection: Connection; readonly isCertain: boolean }[] = [];
     let isAwaited = false;
-    for (const gateway of this.#gateways) {
-      const earlier = changes
-        .filter((each) => each.gateway.name === gateway.name)
-        .map((each) => gatewaySnatRules(each.gateway, each.pods));
-      const zone = world.get('Zones', local)?.byPort.get(`${gatewayRouterName(gateway.name)}_snat`);
-      if (earlier.length === 0 || zone === undefined) continue;
-      const known = gatewaySnatRules(gateway, this.#pods, (kind, name) => {
-        const state = this.#stateOf(kind, name);
-        isAwaited ||= state === 'awaited';
-        return state === 'inEffect';
-      });
-      const rules: SnatRules = (pod, peer) =>
-        this.#unseen.has(addressKey(gateway.vpc, pod)) ? undefined : known(pod, peer);
-      for (const connection of await switchConnections(datapath, zone))
-        if (
-          hasLostAddress(connection, gateway, rules) ||
-          (!isOfService(connection) && isOutdated(connection, rules, earlier))
-        )
-          stale.push({ connection, isCertain: hasEarlierSource(connection, rules, earlier) });
-    }
-    const selectors = stale.map(({ connection }) => switchSelector(connection));
-    await deleteEach(selectors, (selector) => flushConnections(datapath, selector), signal);
-    return isAwaited ? 'pending' : resultOf(stale, ({ isCertain }) => isCertain);
+    const known = gatewaySnatRules(gateway, this.#pods, (kind, name) => {
+      const state = this.#stateOf(kind, name);
+      isAwaited ||= state === 'awaited';
+      return state === 'inEffect';
+    });
+    const rules: SnatRules = (pod, peer) =>
+      this.#unseen.has(addressKey(gateway.vpc, pod)) ? undefined : known(pod, peer);
+    return {
+      table: 'switch',
+      filter: { zone },
+      isOutdated: (each) =>
+        hasLostAddress(each, gateway, rules) || (!isOfService(each) && isOutdated(each, rules, earlier)),
+      isPending: (outdated) => isAwaited || outdated.some((each) => hasEarlierSource(each, rules, earlier)),
+    };
   }
 }

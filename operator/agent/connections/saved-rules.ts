@@ -9,12 +9,12 @@ import { gather, Retrigger } from '../host/retrigger.ts';
 export class SavedRules<Rules> {
   readonly #file: string;
   readonly #saving: Retrigger;
-  #rules: Rules | undefined;
+  #rules: (() => Rules) | undefined;
 
   constructor(folder: string, name: string, log: Log) {
     this.#file = join(folder, `${name}.rules`);
     // Rules contain maps and big integers, which JSON does not have.
-    const write = () => writeFile(this.#file, serialize(this.#rules).toString('base64'), { mode: 0o600 });
+    const write = () => writeFile(this.#file, serialize(this.#rules?.()).toString('base64'), { mode: 0o600 });
     const onError = (error: unknown) => log.warn(`cannot write ${this.#file}; retrying`, { error });
     this.#saving = new Retrigger(write, { onError, gatherMs: gather.atLeisure });
   }
@@ -26,7 +26,8 @@ export class SavedRules<Rules> {
       .catch(() => undefined);
   }
 
-  save(rules: Rules): void {
+  /** Many changes cause one write, and only that write calls `rules`. */
+  save(rules: () => Rules): void {
     this.#rules = rules;
     this.#saving.raise();
   }

@@ -1,8 +1,7 @@
 /**
- * Searches a connection table several times after a change. The agent can't see when OVN has applied the change, and until then the next packet
+ * When a check searches: several times after each change. The agent can't see when OVN has applied the change, and until then the next packet
  * recreates a deleted entry as it was.
  */
-import type { Log } from '../../../src/log.ts';
 
 /** Milliseconds after a change during which the searches go on. */
 const WINDOW_MS = 60_000;
@@ -14,6 +13,11 @@ const FIRST_PAUSE_MS = 1_000;
 const SHORT_PAUSE_MS = 2_000;
 /** A pause is at least this many times as long as a search that found nothing, so that a large table does not keep the node busy. */
 const REST_FACTOR = 4;
+/** The pause between requested searches while nothing has changed. Only a repair needs those. */
+const REQUEST_PAUSE_MS = 15_000;
+/** A search begins this much early if it can then share another check's reading. */
+export const EARLY_MS = 500;
+const NEVER = Number.POSITIVE_INFINITY;
 
 /**
  * The result of a search. `pending`: OVN may not have the change yet, because a flow has an outdated entry or the controller is behind.
@@ -21,65 +25,59 @@ const REST_FACTOR = 4;
  */
 export type Found = 'nothing' | 'suspected' | 'pending';
 
-/** Deletes the entries that the recent changes have outdated. */
-export type Sweep<Change> = (changes: readonly Change[], signal: AbortSignal) => Promise<Found>;
-
-/** The searches of one table, one at a time. */
+/** The recent changes of one check, and the time of its next search. */
 export class Sweeps<Change> {
-  readonly #sweep: Sweep<Change>;
-  readonly #log: Log;
+  readonly #onDue: (at: number) => void;
   readonly #quietPauseMs: number;
-  readonly #stopping = new AbortController();
   #changes: { readonly change: Change; readonly at: number }[] = [];
-  #timer: NodeJS.Timeout | undefined;
-  #dueAt = Number.POSITIVE_INFINITY;
+  #scheduledAt = NEVER;
+  #requestedAt = NEVER;
   #restsUntil = 0;
+  #startedAt = Number.NEGATIVE_INFINITY;
   #pendingAt = Number.NEGATIVE_INFINITY;
-  #running: Promise<void> | undefined;
+  #isRunning = false;
 
-  /** @param quietPauseMs the shortest pause after a search that found nothing */
-  constructor(sweep: Sweep<Change>, log: Log, quietPauseMs = SHORT_PAUSE_MS) {
+  /** @param onDue called with each new value of `dueAt` */
+  constructor(onDue: (at: number) => void, quietPauseMs = SHORT_PAUSE_MS) {
+    this.#onDue = onDue;
     this.#quietPauseMs = quietPauseMs;
-    this.#sweep = sweep;
-    this.#log = log;
+  }
+
+  get dueAt(): number {
+    return this.#isRunning ? NEVER : Math.min(this.#scheduledAt, this.#requestedAt);
   }
 
   /** Notes a change. All searches of the next minute get it. */
   add(change: Change): void {
-    this.#changes.push({ change, at: performance.now() });
-    if (!this.#running) this.#schedule(FIRST_PAUSE_MS);
+    const at = performance.now();
+    this.#changes.push({ change, at });
+    this.#scheduledAt = Math.min(this.#scheduledAt, Math.max(at + FIRST_PAUSE_MS, this.#restsUntil));
+    this.#onDue(this.dueAt);
   }
 
-  /** Resolves when no search is under way. */
-  async stop(): Promise<void> {
-    this.#stopping.abort();
-    clearTimeout(this.#timer);
-    await this.#running;
+  /** Asks for one extra search, which does not move the scheduled ones. */
+  request(): void {
+    this.#requestedAt = this.#changes.length > 0 ? performance.now() : this.#startedAt + REQUEST_PAUSE_MS;
+    this.#onDue(this.dueAt);
   }
 
-  #schedule(pauseMs: number): void {
-    const now = performance.now();
-    const dueAt = Math.max(now + pauseMs, this.#restsUntil);
-    if (this.#stopping.signal.aborted || dueAt >= this.#dueAt) return;
-    clearTimeout(this.#timer);
-    this.#dueAt = dueAt;
-    this.#timer = setTimeout(() => {
-      this.#running = this.#run();
-    }, dueAt - now).unref();
+  /** Begins a search, and returns the changes for it. */
+  begin(now: number): readonly Change[] {
+    this.#isRunning = true;
+    this.#startedAt = now;
+    this.#requestedAt = NEVER;
+    return this.#changes.map(({ change }) => change);
   }
 
-  async #run(): Promise<void> {
-    const start = performance.now();
-    const changes = this.#changes.map(({ change }) => change);
-    const found = await this.#sweep(changes, this.#stopping.signal).catch((error: unknown) => {
-      this.#log.warn('cannot end outdated connections', { error });
-      return 'nothing';
-    });
+  end(found: Found): void {
+    this.#isRunning = false;
+    if (this.#scheduledAt <= this.#startedAt + EARLY_MS) this.#scheduleNext(found, this.#startedAt, performance.now());
+    this.#onDue(this.dueAt);
+  }
+
+  #scheduleNext(found: Found, start: number, end: number): void {
     const hasFound = found !== 'nothing';
     if (found === 'pending') this.#pendingAt = start;
-    const end = performance.now();
-    this.#running = undefined;
-    this.#dueAt = Number.POSITIVE_INFINITY;
     const isRecent = this.#changes.some(({ at }) => start - at < WINDOW_MS);
     const shortestMs = hasFound ? SHORT_PAUSE_MS : this.#quietPauseMs;
     this.#restsUntil = end + Math.max(shortestMs, hasFound && isRecent ? 0 : REST_FACTOR * (end - start));
@@ -87,12 +85,7 @@ export class Sweeps<Change> {
     this.#changes = this.#changes.filter(({ at }) => start - at < windowMs);
     const latest = this.#changes.at(-1);
     // The pauses double while nothing is found.
-    if (latest) this.#schedule(hasFound ? 0 : end - Math.max(latest.at, this.#pendingAt));
+    const pauseMs = hasFound || !latest ? 0 : start - Math.max(latest.at, this.#pendingAt);
+    this.#scheduledAt = latest ? Math.max(start + pauseMs, this.#restsUntil) : NEVER;
   }
-}
-
-/** The result of a search that has deleted these entries. */
-export function resultOf<Entry>(deleted: readonly Entry[], isCertain: (entry: Entry) => boolean): Found {
-  if (deleted.length === 0) return 'nothing';
-  return deleted.some(isCertain) ? 'pending' : 'suspected';
 }

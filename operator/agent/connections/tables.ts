@@ -1,36 +1,39 @@
-/** Reads the connection tables of a node: that of the kernel, and that of Open vSwitch. With the kernel's datapath they are zones of one table. */
-import { type Connection, parseConnections } from '../../../src/kernel/connections.ts';
+/** Reads the conntrack tables of a node, and deletes from them. */
+import type { Filter, TableName } from '../../../src/node/connections/check.ts';
+import { kernelDatapath } from '../../../src/node/host/datapath.ts';
 import { runCommand } from '../host/command.ts';
-import { askProgram } from '../host/control-socket.ts';
-import { settleEach } from '../host/retrigger.ts';
+import { askProgram, flushConnections } from '../host/control-socket.ts';
+import { deleteFlows } from './delete-flows.ts';
 
 /** Room for about a million entries. */
 const maxBytes = 256 * 1024 * 1024;
 
-/** The kernel's entries that match a filter of conntrack(8). Without `-f` it lists both families. @param enter the command that enters another network namespace */
-export async function kernelConnections(
-  filter: readonly string[],
-  enter: readonly string[] = [],
-): Promise<Iterable<Connection>> {
-  const [program = '', ...args] = [...enter, 'conntrack', '-L', ...filter];
-  return parseConnections(await runCommand(program, args, { maxBytes }));
+export interface Tables {
+  /** The table whose listing has the entries of this one. The kernel's datapath keeps its entries in the kernel's table. */
+  listedIn(table: TableName): TableName;
+  /** Lists at least the entries that match, in both families. */
+  list(table: TableName, filter: Filter): Promise<string>;
+  delete(table: TableName, selector: readonly string[]): Promise<unknown>;
 }
 
-/** The entries of a datapath, in one zone or in all. */
-export async function switchConnections(datapath: string, zone?: number): Promise<Iterable<Connection>> {
-  const params = zone === undefined ? [datapath] : [datapath, `zone=${zone}`];
-  return parseConnections(await askProgram('ovs-vswitchd', 'dpctl/dump-conntrack', 30_000, params));
-}
-
-/** Runs a deletion once for each distinct selector, until the agent stops. */
-export async function deleteEach(
-  selectors: readonly (readonly string[])[],
-  remove: (selector: readonly string[]) => Promise<unknown>,
-  signal: AbortSignal,
-): Promise<void> {
-  const distinct = new Map(selectors.map((selector) => [selector.join(' '), selector]));
-  // An entry may have expired since it was listed, which must not hold up the others.
-  await settleEach(distinct.values(), async (selector) => {
-    if (!signal.aborted) await remove(selector);
-  });
+/** @param netnsOf the path of the network namespace of a Vpc's node link */
+export function nodeTables(datapath: () => string, netnsOf: (vpc: string) => Promise<string>): Tables {
+  const enter = async (table: TableName): Promise<readonly string[]> =>
+    table === 'kernel' ? [] : ['nsenter', `--net=${await netnsOf(table.slice('link/'.length))}`];
+  return {
+    listedIn: (table) => (table === 'switch' && datapath() === kernelDatapath ? 'kernel' : table),
+    async list(table, { zone, protocol, isConnecting }) {
+      if (table === 'switch') {
+        const params = zone === undefined ? [datapath()] : [datapath(), `zone=${zone}`];
+        return askProgram('ovs-vswitchd', 'dpctl/dump-conntrack', 30_000, params);
+      }
+      const [program = '', ...args] = [...(await enter(table)), 'conntrack', '-L'];
+      if (zone !== undefined) args.push('--zone', String(zone));
+      if (protocol) args.push('-p', protocol);
+      if (isConnecting) args.push('--state', 'SYN_SENT');
+      return runCommand(program, args, { maxBytes });
+    },
+    delete: async (table, selector) =>
+      table === 'switch' ? flushConnections(datapath(), selector) : deleteFlows(selector, await enter(table)),
+  };
 }

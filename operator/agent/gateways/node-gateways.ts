@@ -1,4 +1,5 @@
 /** The agent's part in Gateways. Only a node with a NIC in a ProviderNetwork or with a Gateway's link can carry one, so other nodes don't watch them. */
+
 import { join } from 'node:path';
 import { type Gateway, kinds } from '../../../src/api/index.ts';
 import { type KubeClient, type KubeObject, Reflector } from '../../../src/kube/index.ts';
@@ -12,6 +13,7 @@ import { gatewayLinks } from '../../../src/node/node-links/node-links.ts';
 import { gatewayRouterName } from '../../../src/northbound/names.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { GatewayFlows } from '../connections/gateway-flows.ts';
+import type { ConnectionReconciler } from '../connections/reconciler.ts';
 import type { Followed } from '../followed.ts';
 import { flushConnections } from '../host/control-socket.ts';
 import { Announcer } from './announcer.ts';
@@ -22,6 +24,7 @@ export type NodeGatewaysOptions = {
   readonly node: string;
   readonly store: Store<AgentInputs>;
   readonly client: KubeClient;
+  readonly connections: ConnectionReconciler;
   /** The agent's folder in /run. */
   readonly folder: string;
   readonly onFacts: (key: string, facts: AgentInputs['Gateways']) => void;
@@ -37,7 +40,7 @@ export class NodeGateways {
   readonly #flows: GatewayFlows;
   readonly #translations: Translations;
 
-  constructor({ node, store, client, folder, onFacts, onBug, log }: NodeGatewaysOptions) {
+  constructor({ node, store, client, connections, folder, onFacts, onBug, log }: NodeGatewaysOptions) {
     this.#node = node;
     const report = () => {
       const places = [...this.#watch.objects()].map((each) => gatewayPlaceOf(each as unknown as Gateway));
@@ -50,7 +53,7 @@ export class NodeGateways {
       log,
     });
     this.#announcer = new Announcer(log);
-    this.#flows = new GatewayFlows(store, folder, log);
+    this.#flows = new GatewayFlows(store, connections, folder, log);
     this.#translations = new Translations({
       client,
       file: join(folder, 'holders.json'),

@@ -1,5 +1,5 @@
 /**
- * Ends a Gateway's translations for a pod that is gone, and for a floating address that has left its pod. A peer outside that keeps sending keeps
+ * Flushes a Gateway's NAT entries at once when a pod is gone, or a floating address has left its pod. An external peer that keeps sending keeps
  * such an entry alive, and its packets would reach the next pod with the address. The pod may have run on any node, so a node that carries a
  * Gateway watches the IPs of that Vpc.
  */
@@ -36,8 +36,6 @@ type HeldIP = KubeObject & {
 
 /** The scope of floating addresses, whose holder is a pod's address. No Subnet has this name. */
 const floatingScope = '';
-/** Milliseconds after which a floating address is flushed again. Until the node has the new flows, a packet can renew an entry. */
-const againMs = [1_000, 3_000, 10_000];
 /** Milliseconds between two writes of the file. */
 const saveMs = 1_000;
 
@@ -79,13 +77,8 @@ export class Translations {
     }
     for (const [subnet, vpc] of wanted.subnets)
       if (!this.#watches.has(subnet)) this.#watches.set(subnet, this.#watch(subnet, vpc));
-    for (const [outside, inside] of this.#holders.replace(floatingScope, wanted.floating)) {
-      const flush = () => {
-        if (this.#holders.get(floatingScope, outside) !== inside) this.#add(flushesOfFloating(outside, inside));
-      };
-      flush();
-      for (const ms of againMs) setTimeout(flush, ms).unref();
-    }
+    for (const [outside, inside] of this.#holders.replace(floatingScope, wanted.floating))
+      this.#add(flushesOfFloating(outside, inside));
     if (wanted.gateways.length + wanted.floating.size > 0 || before) this.#saving.raise();
   }
 

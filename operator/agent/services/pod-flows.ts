@@ -5,9 +5,9 @@
 import type { Log } from '../../../src/log.ts';
 import { familyOf } from '../../../src/net/address.ts';
 import type { PodFlows } from '../../../src/node/egress/node-egress.ts';
+import { deleteFlows } from '../connections/delete-flows.ts';
 import { CommandError } from '../host/command.ts';
 import { netnsPath } from '../kernel/drivers/netns.ts';
-import { deleteFlows } from './delete-flows.ts';
 
 /**
  * Deletes the flows that a pod began or answered in the node's own zone, and those that it began through a node link. A failure is only logged:

@@ -3,9 +3,9 @@ import { dirname } from 'node:path';
 import { roleHas, roleIn } from '../../../src/model/role.ts';
 import { ClosedConnections } from '../connections/closed-connections.ts';
 import { closedStates, closedTimeouts } from '../connections/closed-timeouts.ts';
+import { deleteFlows } from '../connections/delete-flows.ts';
 import { TABLE_POLL_MS, tableUse } from '../connections/table-use.ts';
 import { Poller } from '../host/poller.ts';
-import { deleteFlows } from '../services/delete-flows.ts';
 import type { Core, Task } from '../task.ts';
 
 /** The task. It needs neither the API server nor Open vSwitch. */

@@ -4,9 +4,10 @@ import { NodeGateways } from '../gateways/node-gateways.ts';
 import type { Core, Task } from '../task.ts';
 
 /** The task. */
-export function gateways({ options, node, store, client, facts, followed, log }: Core): Task {
+export function gateways({ options, node, store, client, facts, followed, connections, log }: Core): Task {
   const folder = dirname(options.cniSocket);
-  const all = new NodeGateways({ node, store, client, folder, onFacts: facts('Gateways'), onBug: options.onBug, log });
+  const { onBug } = options;
+  const all = new NodeGateways({ node, store, client, connections, folder, onFacts: facts('Gateways'), onBug, log });
   all.follow(followed);
   return { start: () => all.recall(), stop: () => all.stop() };
 }

@@ -1,5 +1,6 @@
 /** All tasks of the agent. */
 
+import { connectionChecks } from '../../../src/node/connections/index.ts';
 import type { Core, Task } from '../task.ts';
 import { bgp } from './bgp.ts';
 import { blockedReplies } from './blocked-replies.ts';
@@ -13,7 +14,6 @@ import { dropCounts, flowReports } from './flows.ts';
 import { gateways } from './gateways.ts';
 import { guestArrivals } from './guest-arrivals.ts';
 import { hostWatch, ovnPrograms } from './host.ts';
-import { staleLinkFlows } from './link-flows.ts';
 import { migratingConnections } from './migrating-connections.ts';
 import { neighbourTables } from './neighbour-tables.ts';
 import { outsideBytes } from './outside-bytes.ts';
@@ -25,12 +25,7 @@ import { routeRescue } from './route-rescue.ts';
 import { routedGateways } from './routed-gateways.ts';
 import { sequenceCheck } from './sequence-check.ts';
 import { services } from './services.ts';
-import {
-  divertedConnections,
-  staleConnectionAttempts,
-  staleMasquerading,
-  untranslatedPodFlows,
-} from './stale-connections.ts';
+import { staleConnections } from './stale-connections.ts';
 import { standIns } from './stand-ins.ts';
 import { tunnelProbes } from './tunnel-probes.ts';
 import { uplinks } from './uplinks.ts';
@@ -46,11 +41,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   routedGateways,
   services,
   recentRelays,
-  staleConnectionAttempts,
-  divertedConnections,
-  staleMasquerading,
-  staleLinkFlows,
-  untranslatedPodFlows,
+  ...connectionChecks.map((check) => (core: Core) => staleConnections(check, core)),
   bgp,
   domainNames,
   encryption,

@@ -1,5 +1,7 @@
 /** TCP entries of Open vSwitch's connection tracking, as `dpctl/dump-conntrack -m` prints them for both datapaths. */
+
 import { type Address, parseAddress } from '../../net/address.ts';
+import { parseConnections } from '../connections.ts';
 
 export interface SocketAddress {
   readonly address: Address;
@@ -23,27 +25,28 @@ export interface ConntrackEntry extends TrackedConnection {
   readonly state: 'unanswered' | 'established' | 'closing';
 }
 
-const tuple = String.raw`\(src=([\da-f.:]+),dst=([\da-f.:]+),sport=(\d{1,5}),dport=(\d{1,5})\)`;
-const tuples = new RegExp(`^tcp,orig=${tuple},reply=${tuple}`);
-
 /** The entries of a listing. Other protocols, entries with SNAT and lines that make no sense are left out. */
 export const readEntries = (listing: string): readonly ConntrackEntry[] =>
   listing.split('\n').flatMap((line) => readEntry(line) ?? []);
 
 function readEntry(line: string): ConntrackEntry | undefined {
-  const words = tuples.exec(line) ?? [];
-  // Each port stands two places after its address.
-  const [client, destination, server, answered] = [1, 2, 5, 6].map((at) => socketAddress(words[at], words[at + 2]));
-  if (!client || !destination || !server || !answered || textOf(answered) !== textOf(client)) return undefined;
+  const [connection] = parseConnections(line);
+  if (connection?.protocol !== 'tcp') return undefined;
+  const { original, reply } = connection;
+  const client = socketAddress(original.source, original.sourcePort);
+  const destination = socketAddress(original.destination, original.port);
+  const server = socketAddress(reply.source, reply.sourcePort);
+  const hasSnat = reply.destination !== original.source || reply.port !== original.sourcePort;
+  if (!client || !destination || !server || hasSnat) return undefined;
   if ([destination, server].some(({ address }) => address.family !== client.address.family)) return undefined;
   const mark = Number(/,mark=(\d+)/.exec(line)?.[1] ?? 0) >>> 0;
   const labels = BigInt(/,labels=(0x[\da-f]{1,32})/.exec(line)?.[1] ?? 0);
   return { client, destination, server, mark, labels, state: stateOf(line) };
 }
 
-function socketAddress(text = '', port = ''): SocketAddress | undefined {
+function socketAddress(text: string, port: number): SocketAddress | undefined {
   const address = parseAddress(text);
-  return address && Number(port) <= 0xffff ? { address, port: Number(port) } : undefined;
+  return address && port > 0 && port <= 0xffff ? { address, port } : undefined;
 }
 
 function stateOf(line: string): ConntrackEntry['state'] {

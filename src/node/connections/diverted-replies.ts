@@ -2,31 +2,43 @@
 
 import type { Connection } from '../../kernel/connections.ts';
 import { claimedAddresses } from '../../model/indexes.ts';
+import { hasFeature } from '../../model/role.ts';
 import { type Cidr, isInRanges } from '../../net/cidr.ts';
 import { cableOf } from '../../net/link-addresses.ts';
 import { hostPort } from '../../net/text.ts';
-import type { Derivation, World } from '../../store/store.ts';
+import type { World } from '../../store/store.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { divertedClients } from '../../topology/egress-table/reply-paths.ts';
 import { relaysOf } from '../../topology/services/relay-ports.ts';
 import type { AgentInputs } from '../facts.ts';
 import { ipBehindSandbox } from '../pods/sandbox-ip.ts';
+import type { Check } from './check.ts';
+import { internalClients } from './internal-clients.ts';
 
 /** The ranges of the affected clients, by the address of a pod or by the `address:port` of its relay port. */
-export type DivertedReplies = ReadonlyMap<string, readonly Cidr[]>;
+type DivertedReplies = ReadonlyMap<string, readonly Cidr[]>;
 
-/** The custom routes of all Vpcs. Only a change of these can divert the replies of a running connection. */
-export const customRoutes: Derivation<AgentInputs, readonly object[]> = {
-  name: 'customRoutesOfVpcs',
-  compute: (world) =>
+/** Only a change of a Vpc's custom routes can divert the replies of a running connection. */
+export const divertedConnections: Check<readonly object[], 'routes'> = {
+  name: 'custom routes',
+  state: (world) =>
     world.all('Vpc').flatMap((vpc) => {
       const { staticRoutes = [], policyRoutes = [] } = world.get('Vpc', vpc)!.spec;
       return [...staticRoutes, ...policyRoutes].map((route) => ({ vpc, route }));
     }),
+  changes: (_before, routes) => (routes.length > 0 ? ['routes'] : []),
+  searches(_changes, _routes, world, node) {
+    const diverted = divertedReplies(world);
+    if (diverted.size === 0 || !hasFeature(world, 'serviceProxy')) return [];
+    const internal = world.derive(internalClients, node);
+    const isOutdated = (each: Connection): boolean =>
+      missesReplies(each, diverted) && !isInRanges(internal, each.original.source);
+    return [{ table: 'kernel', filter: { zone: 0 }, isOutdated }];
+  },
 };
 
 /** The clients that would miss the replies of this node's pods. */
-export function divertedReplies(world: World<AgentInputs>): DivertedReplies {
+function divertedReplies(world: World<AgentInputs>): DivertedReplies {
   const found = new Map<string, readonly Cidr[]>();
   for (const ip of world.all('Sandbox').flatMap((key) => ipBehindSandbox(world, key) ?? [])) {
     const vpc = world.get('Subnet', ip.spec.subnet)?.spec.vpc ?? '';
@@ -50,7 +62,7 @@ function targetsOf(world: World<AgentInputs>, vpc: string, address: string): rea
 }
 
 /** Whether a connection has DNAT but no SNAT, and comes from one of these clients. */
-export function missesReplies({ original, reply }: Connection, diverted: DivertedReplies): boolean {
+function missesReplies({ original, reply }: Connection, diverted: DivertedReplies): boolean {
   if (reply.source === original.destination || reply.destination !== original.source) return false;
   const clients = diverted.get(reply.source) ?? diverted.get(hostPort(reply.source, reply.sourcePort));
   return clients !== undefined && isInRanges(clients, original.source);

@@ -1,15 +1,20 @@
-/** The endpoints that new TCP connections to Services can get. */
+/**
+ * Finds unanswered TCP connection attempts to removed endpoints. A client that retries from the same port, as NFS does, would keep its entry alive
+ * and never get another endpoint. Established connections stay, because a removed endpoint may still serve them.
+ */
 
+import { endpointOf, kernelSelector, requestedOf } from '../../kernel/connections.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { hasFeature } from '../../model/role.ts';
 import { servesService } from '../../model/served-services.ts';
-import { type ByService, byService } from '../../model/service-shards.ts';
+import { type ByService, byService, entriesOf, membersOnlyIn } from '../../model/service-shards.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { local as thisNode } from '../facts.ts';
 import { withRelayedRoutes } from '../services/relayed-routes.ts';
+import type { Check, Search } from './check.ts';
 
 /** The endpoints as `address:port`, by Service. */
-export type TcpEndpoints = ByService<ReadonlySet<string>>;
-
 export const tcpEndpoints = byService('tcpEndpoints', (world: World<Inputs>, key) => world.derive(ofService, key));
 
 const ofService: Derivation<Inputs, ReadonlySet<string>> = {
@@ -22,5 +27,43 @@ const ofService: Derivation<Inputs, ReadonlySet<string>> = {
         .flatMap(({ protocol, cluster, local }) => (protocol === 'TCP' ? [...cluster, ...local] : []))
         .map(({ address, port }) => hostPort(address, port)),
     );
+  },
+};
+
+/** Stands for the endpoints that were removed while no agent ran. An attempt whose endpoint is only slow gets a new entry with its next SYN. */
+const anyEndpoint = '*';
+
+export const unansweredAttempts: Check<ByService<ReadonlySet<string>>, string> = {
+  name: 'TCP endpoints',
+  // A large cluster removes endpoints all the time, and each search makes the kernel walk its whole table. Two searches still fit into ten seconds.
+  quietPauseMs: 5_000,
+  state: (world) => world.derive(tcpEndpoints, ''),
+  changes(before, now, world) {
+    if (before) return membersOnlyIn(before, now);
+    return world.get('Recalled', thisNode)?.sandboxes.size ? [anyEndpoint] : [];
+  },
+  searches(changes, now, world) {
+    const removed = new Set(changes);
+    const isGone = (endpoint: string): boolean =>
+      removed.has(endpoint) && !entriesOf(now).some(([, endpoints]) => endpoints.has(endpoint));
+    const inSwitch: Search = {
+      table: 'switch',
+      filter: { protocol: 'tcp', isConnecting: true },
+      // Another Service or Vpc may still use the endpoint's address.
+      needsTwoRounds: true,
+      isOutdated(attempt) {
+        const endpoint = endpointOf(attempt);
+        const isOfOtherProxy = attempt.zone === 0 && !hasFeature(world, 'serviceProxy');
+        if (isOfOtherProxy || endpoint === requestedOf(attempt)) return false;
+        return removed.has(endpoint) || removed.has(anyEndpoint);
+      },
+      isPending: (attempts) => [...new Set(attempts.map(endpointOf))].some(isGone),
+    };
+    const inKernel: Search = {
+      ...inSwitch,
+      table: 'kernel',
+      selector: (attempt) => [...kernelSelector(attempt), '--state', 'SYN_SENT'],
+    };
+    return world.get('Host', thisNode)?.datapath === 'Userspace' ? [inKernel, inSwitch] : [inKernel];
   },
 };

@@ -2,7 +2,7 @@
 
 import type { Connection } from '../../kernel/connections.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { type ByService, byService } from '../../model/service-shards.ts';
+import { type ByService, byService, membersOf, membersOnlyIn } from '../../model/service-shards.ts';
 import { formatAddress } from '../../net/address.ts';
 import { type Cidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -12,6 +12,9 @@ import { hasNodeDoors } from '../../topology/services/node-doors.ts';
 import { servingVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService, isForwarded, serviceRoutes } from '../../topology/services/services.ts';
 import { floatingInto } from '../egress/floating-addresses.ts';
+import { local as thisNode } from '../facts.ts';
+import { ipBehindSandbox } from '../pods/sandbox-ip.ts';
+import type { Check } from './check.ts';
 import { addressKey } from './gateway-snat.ts';
 
 /** Stands for the addresses of all nodes. */
@@ -141,3 +144,31 @@ export function lacksTranslation(
   // A reply that arrives just after the deletion creates the entry again, in the opposite direction.
   return isServicePort(original.destination, original.port) || isServicePort(original.source, original.sourcePort);
 }
+
+/** Finds the flows that pods began before a floating address of their Vpc had a target, or before a Service had an endpoint for them. */
+export const untranslatedFlows: Check<TranslatedDestinations, string, ReadonlySet<string>> = {
+  name: 'translated destinations',
+  state: (world) => world.derive(translatedDestinations, ''),
+  changes: (before, now) => membersOnlyIn(now, before ?? now),
+  file: {
+    name: 'destinations',
+    content: membersOf,
+    changes: (saved, now) => [...membersOf(now)].filter((key) => !saved.has(key)),
+  },
+  searches(added, now, world) {
+    const vpcOfZone = new Map<number | undefined, string | undefined>();
+    for (const key of world.all('Sandbox')) {
+      const zone = world.get('Zones', thisNode)?.byPort.get(world.get('Sandbox', key)!.port);
+      vpcOfZone.set(zone, world.get('Subnet', ipBehindSandbox(world, key)?.spec.subnet ?? '')?.spec.vpc);
+    }
+    const vpcs = new Set(vpcOfZone.values());
+    const current = membersOf(now);
+    const wanted = new Set(
+      added.filter((key) => current.has(key) && vpcs.has(key.split(' ', 1)[0])).map(destinationOf),
+    );
+    const nodes = new Set(world.all('Node').flatMap((name) => world.get('Node', name)?.addresses ?? []));
+    const isOutdated = (each: Connection): boolean =>
+      lacksTranslation(each, vpcOfZone.get(each.zone) ?? '', wanted, nodes);
+    return wanted.size > 0 ? [{ table: 'switch', isOutdated }] : [];
+  },
+};

@@ -4,9 +4,9 @@ import { EventEmitter } from 'node:events';
 import fc from 'fast-check';
 import ipaddr from 'ipaddr.js';
 import { parseCniRequest } from '../../../operator/agent/pods/cni-request.ts';
-import { parseFlows } from '../../../operator/agent/services/stale-flows.ts';
 import { CniError } from '../../../operator/cni/spec.ts';
 import { batchText } from '../../../src/kernel/batch.ts';
+import { parseConnections } from '../../../src/kernel/connections.ts';
 import { parseList, routesOfAllTables } from '../../../src/kernel/listings.ts';
 import { KubeClient, KubeError } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
@@ -189,8 +189,8 @@ describe('parsers with input that is almost right', function () {
         'udp 17 29 src=10.0.0.1 dst=10.0.0.2 sport=1 dport=2 [UNREPLIED] src=10.0.0.3 dst=10.0.0.1 sport=3 dport=4 mark=0 use=1\n',
       ),
       (text) => {
-        for (const { destination, port, replier } of parseFlows(text))
-          assert.match(`${destination} ${port} ${replier}`, /^\S+ \S+ \S+$/);
+        for (const { original, reply } of parseConnections(text))
+          assert.match(`${original.destination} ${original.port} ${reply.source}`, /^\S+ \S+ \S+$/);
       },
     );
     // One command stays one command, whatever a name holds.

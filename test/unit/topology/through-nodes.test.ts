@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { openedSubnets } from '../../../operator/cli/install/opened-subnets.ts';
 import { throughNodesView } from '../../../src/explain/features/through-nodes.ts';
 import { isInRanges, parseCidr } from '../../../src/net/cidr.ts';
-import { udpEndpoints } from '../../../src/node/services/udp-endpoints.ts';
+import { udpEndpoints } from '../../../src/node/connections/udp-endpoints.ts';
 import { closedDoors } from '../../../src/preview/doors.ts';
 import { throughNodesPlan } from '../../../src/preview/plan/features/through-nodes.ts';
 import { openingsOfService } from '../../../src/preview/through-nodes.ts';
@@ -129,9 +129,9 @@ describe('a private Vpc through the nodes', () => {
     const inOvn = history
       .rows('Service/red/web', 'Load_Balancer')
       .flatMap(({ columns }) => [...(columns.vips as ReadonlyMap<string, string>).values()]);
-    const known = history.now.world.derive(udpEndpoints, '').get('red/web') ?? [];
+    const known = history.now.world.derive(udpEndpoints, '').flatMap((shard) => [...(shard.get('red/web') ?? [])]);
     assert.equal(new Set(inOvn).size, 2);
-    assert.deepEqual(new Set(known.map(({ endpoint }) => `${endpoint.address}:${endpoint.port}`)), new Set(inOvn));
+    assert.deepEqual(new Set(known.map((key) => key.split(' ')[2])), new Set(inOvn));
   });
 
   describe("judges a client's egress to a shared Service by the endpoint", () => {

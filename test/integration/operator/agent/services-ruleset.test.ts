@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { HealthChecks } from '../../../../operator/agent/services/health-checks.ts';
-import { parseFlows } from '../../../../operator/agent/services/stale-flows.ts';
+import { endpointOf, parseConnections, requestedOf } from '../../../../src/kernel/connections.ts';
 import { transactionOf } from '../../../../src/kernel/objects.ts';
 import { hasShapeOf } from '../../../../src/kernel/table-content.ts';
 import { silentLog } from '../../../../src/log.ts';
@@ -161,9 +161,14 @@ describe('flows of the kernel', () => {
 udp      17 9 src=fd00::1 dst=fd00::11 sport=40053 dport=53 src=fd00::5 dst=fd00::1 sport=53 dport=40053 [ASSURED] mark=0 use=1
 
 conntrack v1.4.7 (conntrack-tools): 2 flow entries have been shown.`;
-    assert.deepEqual(parseFlows(listed), [
-      { client: '10.0.0.1', destination: '192.0.2.11', port: '30053', replier: '10.1.0.5', replierPort: '5353' },
-      { client: 'fd00::1', destination: 'fd00::11', port: '53', replier: 'fd00::5', replierPort: '53' },
+    const flows = [...parseConnections(listed)].map((each) => [
+      each.original.source,
+      requestedOf(each),
+      endpointOf(each),
+    ]);
+    assert.deepEqual(flows, [
+      ['10.0.0.1', '192.0.2.11:30053', '10.1.0.5:5353'],
+      ['fd00::1', '[fd00::11]:53', '[fd00::5]:53'],
     ]);
   });
 });

@@ -1,16 +1,19 @@
 /** Which flows of the kernel the agent ends: those of the node, and none of pods. */
-import assert from 'node:assert/strict';
-import { fileURLToPath } from 'node:url';
-import { deleteFlows } from '../../../../operator/agent/services/delete-flows.ts';
-import { makeNetns } from '../../../support/operator/agent/netns.ts';
 
-const module = fileURLToPath(new URL('../../../../operator/agent/services/stale-flows.ts', import.meta.url));
-const log = fileURLToPath(new URL('../../../../src/log.ts', import.meta.url));
+import assert from 'node:assert/strict';
+import { deleteFlows } from '../../../../operator/agent/connections/delete-flows.ts';
+import { ConnectionReconciler } from '../../../../operator/agent/connections/reconciler.ts';
+import { nodeTables } from '../../../../operator/agent/connections/tables.ts';
+import { silentLog } from '../../../../src/log.ts';
+import { forwardedUdpFlows } from '../../../../src/node/connections/forwarded-udp.ts';
+import type { Forward } from '../../../../src/node/services/ways.ts';
+import { simulate } from '../../../../src/preview/simulation.ts';
+import { makeNetns } from '../../../support/operator/agent/netns.ts';
 
 describe('UDP flows to endpoints that are gone', function () {
   this.timeout(30_000);
 
-  it('are ended in the zone of the node, and left alone in those of OVN', () => {
+  it('are ended in the zone of the node, and left alone in those of OVN', async () => {
     const netns = makeNetns();
     try {
       netns.exec('ip', 'link', 'set', 'lo', 'up');
@@ -31,18 +34,34 @@ describe('UDP flows to endpoints that are gone', function () {
           .map(([, port]) => port)
           .sort();
       assert.deepEqual(flows(), ['4000', '4007']);
-      const forward = {
+      const forward: Forward = {
         family: 'ipv4',
         protocol: 'UDP',
         port: 30053,
-        inside: { to: [{ address: '10.1.0.5', port: 53 }] },
+        inside: { to: [{ address: '10.1.0.5', port: 53 }], affine: false, hidden: true },
       };
-      const services = { own: ['127.0.0.1'], forwards: [forward] };
-      const end = `
-        const { endStaleFlows } = await import(${JSON.stringify(module)});
-        const { silentLog } = await import(${JSON.stringify(log)});
-        await endStaleFlows(${JSON.stringify(services)}, silentLog);`;
-      netns.exec(process.execPath, '--import', 'tsx', '--input-type=module', '-e', end);
+      const [search] = forwardedUdpFlows.searches(
+        [],
+        new Map([['127.0.0.1:30053', forward]]),
+        simulate([]).world as never,
+        'n1',
+      );
+      const reconciler = new ConnectionReconciler(
+        nodeTables(
+          () => '',
+          async () => netns.path,
+        ),
+        silentLog,
+      );
+      await new Promise<void>((resolve) => {
+        // The reconciler asks this after its deletions.
+        const isPending = (): boolean => {
+          resolve();
+          return false;
+        };
+        reconciler.register(() => [{ ...search!, table: 'link/test', isPending }]).request();
+      });
+      await reconciler.stop();
       assert.deepEqual(flows(), ['4007']);
     } finally {
       netns.remove();

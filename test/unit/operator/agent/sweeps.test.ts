@@ -1,32 +1,21 @@
 // For how long the agent searches for outdated connections after a change.
+
 import assert from 'node:assert/strict';
-import { mock } from 'node:test';
-import { type Found, Sweeps } from '../../../../operator/agent/connections/sweeps.ts';
-import { silentLog } from '../../../../src/log.ts';
+import type { Found } from '../../../../operator/agent/connections/sweeps.ts';
+import { entry, SimulatedConnections } from '../../../support/operator/agent/connections.ts';
 
 /** The simulated seconds of all searches after one change. */
 async function searches(resultAt: (second: number) => Found, quietPauseMs?: number): Promise<readonly number[]> {
-  const seconds: number[] = [];
-  let now = 0;
-  mock.timers.enable({ apis: ['setTimeout'] });
-  const clock = mock.method(performance, 'now', () => now * 1000);
+  const agent = new SimulatedConnections();
+  agent.listing = entry('udp', '10.0.0.1:1', '10.0.0.2:2', '10.0.0.3:3');
+  const isOutdated = (): boolean => resultAt(agent.second) !== 'nothing';
+  const isPending = (): boolean => resultAt(agent.second) === 'pending';
   try {
-    new Sweeps(
-      async () => {
-        seconds.push(now);
-        return resultAt(now);
-      },
-      silentLog,
-      quietPauseMs,
-    ).add('change');
-    while (++now < 4000) {
-      mock.timers.tick(1000);
-      await new Promise(setImmediate);
-    }
-    return seconds;
+    agent.reconciler.register(() => [{ table: 'kernel', isOutdated, isPending }], quietPauseMs).add('change');
+    await agent.runUntil(4000);
+    return agent.readings.map(({ second }) => second);
   } finally {
-    clock.mock.restore();
-    mock.timers.reset();
+    await agent.remove();
   }
 }
 

@@ -1,0 +1,133 @@
+/**
+ * Deletes outdated conntrack entries. A round reads each table once for all checks that are due. Each check then deletes by itself,
+ * so that one with thousands of entries does not delay the next round of the others.
+ */
+
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { type Connection, kernelSelector, parseConnections, switchSelector } from '../../../src/kernel/connections.ts';
+import type { Log } from '../../../src/log.ts';
+import type { Filter, Search, TableName } from '../../../src/node/connections/check.ts';
+import { getOrCreate } from '../../../src/store/get-or-create.ts';
+import { settleEach } from '../host/retrigger.ts';
+import { EARLY_MS, type Found, Sweeps } from './sweeps.ts';
+import type { Tables } from './tables.ts';
+
+/** After so many entries, the agent's other work gets a turn. */
+const SLICE_ENTRIES = 2_000;
+
+interface Registered {
+  readonly sweeps: Sweeps<unknown>;
+  searches(changes: readonly unknown[]): readonly Search[];
+  /** The entries that the previous round has found, for `needsTwoRounds`. */
+  suspects: ReadonlySet<string>;
+}
+
+interface Result {
+  readonly search: Search;
+  readonly outdated: Connection[];
+}
+
+const filterFields = ['zone', 'protocol', 'isConnecting'] as const;
+
+const matches = (connection: Connection, filter: Filter = {}): boolean =>
+  filterFields.every((field) => filter[field] === undefined || filter[field] === connection[field]);
+
+const sharedFilter = (one: Filter, other: Filter): Filter =>
+  Object.fromEntries(filterFields.filter((key) => one[key] === other[key]).map((key) => [key, one[key]]));
+
+const keyOf = (connection: Connection): string => JSON.stringify(connection);
+
+function foundIn(results: readonly Result[]): Found {
+  if (results.some(({ search, outdated }) => search.isPending?.(outdated))) return 'pending';
+  return results.some(({ search, outdated }) => outdated.length > 0 && !search.isApproximate) ? 'suspected' : 'nothing';
+}
+
+export class ConnectionReconciler {
+  readonly #tables: Tables;
+  readonly #warn: (error: unknown) => void;
+  readonly #checks: Registered[] = [];
+  readonly #rounds = new Set<Promise<unknown>>();
+  #timer: NodeJS.Timeout | undefined;
+  #wakesAt = Number.POSITIVE_INFINITY;
+  #isStopped = false;
+
+  constructor(tables: Tables, log: Log) {
+    this.#tables = tables;
+    this.#warn = (error) => log.warn('cannot end outdated connections', { error });
+  }
+
+  /** Adds a check. It takes part in rounds after changes were added to the result. */
+  register<Change>(searches: (changes: readonly Change[]) => readonly Search[], quietPauseMs?: number): Sweeps<Change> {
+    const sweeps = new Sweeps<Change>((at) => this.#wakeAt(at), quietPauseMs);
+    this.#checks.push({ sweeps, searches, suspects: new Set() });
+    return sweeps;
+  }
+
+  /** Resolves when no round is under way. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+    await Promise.all(this.#rounds);
+  }
+
+  #wakeAt(at: number): void {
+    if (this.#isStopped || at >= this.#wakesAt) return;
+    this.#wakesAt = at;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#wake(), Math.max(0, at - performance.now())).unref();
+  }
+
+  #wake(): void {
+    this.#wakesAt = Number.POSITIVE_INFINITY;
+    const round = this.#round(performance.now()).finally(() => this.#rounds.delete(round));
+    this.#rounds.add(round);
+    for (const { sweeps } of this.#checks) this.#wakeAt(sweeps.dueAt);
+  }
+
+  async #round(now: number): Promise<void> {
+    const due = this.#checks.filter(({ sweeps }) => sweeps.dueAt <= now + EARLY_MS);
+    const results = due.map((check) => this.#begin(check, now));
+    const byTable = new Map<TableName, Result[]>();
+    for (const each of results.flat())
+      getOrCreate(byTable, this.#tables.listedIn(each.search.table), () => []).push(each);
+    for (const [table, ofTable] of byTable) if (!this.#isStopped) await this.#read(table, ofTable).catch(this.#warn);
+    await Promise.all(due.map((check, index) => this.#finish(check, results[index]!)));
+  }
+
+  #begin({ sweeps, searches }: Registered, now: number): readonly Result[] {
+    try {
+      return searches(sweeps.begin(now)).map((search) => ({ search, outdated: [] }));
+    } catch (error) {
+      this.#warn(error);
+      return [];
+    }
+  }
+
+  async #read(table: TableName, results: readonly Result[]): Promise<void> {
+    const filter = results.map(({ search }) => search.filter ?? {}).reduce(sharedFilter);
+    let count = 0;
+    for (const connection of parseConnections(await this.#tables.list(table, filter))) {
+      for (const { search, outdated } of results)
+        if (matches(connection, search.filter) && search.isOutdated(connection)) outdated.push(connection);
+      if (++count % SLICE_ENTRIES === 0) await nextTurn();
+    }
+  }
+
+  async #finish(check: Registered, results: readonly Result[]): Promise<void> {
+    for (const { search, outdated } of results) {
+      const confirmed = outdated.filter((each) => !search.needsTwoRounds || check.suspects.has(keyOf(each)));
+      await this.#delete(search, confirmed).catch(this.#warn);
+    }
+    const suspects = results.flatMap(({ search, outdated }) => (search.needsTwoRounds ? outdated : []));
+    check.suspects = new Set(suspects.map(keyOf));
+    check.sweeps.end(foundIn(results));
+  }
+
+  async #delete({ table, selector }: Search, connections: readonly Connection[]): Promise<void> {
+    const selectors = connections.map(selector ?? (table === 'switch' ? switchSelector : kernelSelector));
+    const distinct = new Map(selectors.map((each) => [each.join(' '), each]));
+    await settleEach(distinct.values(), async (each) => {
+      if (!this.#isStopped) await this.#tables.delete(table, each);
+    });
+  }
+}

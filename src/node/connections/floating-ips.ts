@@ -1,0 +1,24 @@
+/** Finds the entries of a floating IP that has left its pod. The agent flushes them at once, but packets recreate them until OVN has applied the change. */
+
+import type { Connection } from '../../kernel/connections.ts';
+import { familyOf } from '../../net/address.ts';
+import { nodeTranslations } from '../gateways/gateways-on-node.ts';
+import type { Check } from './check.ts';
+
+const pairOf = (floating: string | undefined, pod: string): string => `${floating} ${pod}`;
+
+export const movedFloatingIPs: Check<ReadonlyMap<string, string>, readonly [floating: string, pod: string]> = {
+  name: 'floating IPs',
+  state: (world, node) => world.derive(nodeTranslations, node)?.floating,
+  changes: (before, now) => [...(before ?? [])].filter(([floating, pod]) => now.get(floating) !== pod),
+  searches(moved, _now, world, node) {
+    // A translation is valid if its address is now a Gateway's own, or if an IP has it again, even on another node.
+    const ofGateways = world.derive(nodeTranslations, node)?.gateways.flatMap(({ addresses }) => addresses) ?? [];
+    const ended = new Set(moved.filter(([floating]) => !ofGateways.includes(floating)).map((each) => pairOf(...each)));
+    for (const { held, translatedTo = [] } of world.all('IP').map((key) => world.get('IP', key)!))
+      for (const pod of translatedTo) ended.delete(pairOf(held[familyOf(pod) ?? 'ipv4'], pod));
+    const isOutdated = ({ original, reply }: Connection): boolean =>
+      ended.has(pairOf(reply.destination, original.source)) || ended.has(pairOf(original.destination, reply.source));
+    return ended.size > 0 ? [{ table: 'switch', isOutdated }] : [];
+  },
+};

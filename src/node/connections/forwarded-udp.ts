@@ -1,0 +1,62 @@
+/** Finds the UDP flows that the node's own table of Services would now forward differently. */
+import { type Connection, endpointOf, kernelEndpointSelector, requestedOf } from '../../kernel/connections.ts';
+import { hasFeature } from '../../model/role.ts';
+import { familyOf } from '../../net/address.ts';
+import { isInRanges } from '../../net/cidr.ts';
+import { hostPort } from '../../net/text.ts';
+import { equal } from '../../store/equal.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import { localhost } from '../services/host-ports.ts';
+import { servicesTable } from '../services/kernel.ts';
+import { type NodeServices, nodeServices } from '../services/node-services.ts';
+import type { Forward, Way } from '../services/ways.ts';
+import type { Check } from './check.ts';
+import { internalClients } from './internal-clients.ts';
+
+/** The UDP ports that a node forwards, by `address:port`. */
+function udpPortsOf({ own, forwards }: NodeServices): ReadonlyMap<string, Forward> {
+  const ports = new Map<string, Forward>();
+  for (const forward of forwards.filter(({ protocol }) => protocol === 'UDP')) {
+    const { family, address, port } = forward;
+    const addresses = address ? [address] : [...own, localhost].filter((each) => familyOf(each) === family);
+    for (const each of addresses) getOrCreate(ports, hostPort(each, port), () => forward);
+  }
+  return ports;
+}
+
+const leadsTo = (way: Way | undefined, { reply }: Connection): boolean =>
+  typeof way === 'object' &&
+  [way.to, way.withSnat?.to ?? []].some((targets) =>
+    targets.some(({ address, port }) => address === reply.source && port === reply.sourcePort),
+  );
+
+export const forwardedUdpFlows: Check<ReadonlyMap<string, Forward>, string> = {
+  name: 'UDP ports of the node',
+  nftTable: servicesTable,
+  state(world, node) {
+    const services = hasFeature(world, 'serviceProxy') ? world.derive(nodeServices, node) : undefined;
+    return services && udpPortsOf(services);
+  },
+  changes: (before, now) =>
+    [...(before?.keys() ?? []), ...now.keys()].filter((port) => !equal(before?.get(port), now.get(port))),
+  searches(changes, ports, world, node) {
+    if (changes.length === 0 && ports.size === 0) return [];
+    const changed = new Set(changes);
+    const internal = world.derive(internalClients, node);
+    const isWrongForAll = (flow: Connection): boolean => {
+      const forward = ports.get(requestedOf(flow));
+      // Only a process of the node may answer at a port that is no longer forwarded.
+      if (!forward) return changed.has(requestedOf(flow)) && endpointOf(flow) !== requestedOf(flow);
+      return ![forward.inside, forward.pods, forward.outside].some((way) => leadsTo(way, flow));
+    };
+    const isWrongForClient = (flow: Connection): boolean => {
+      const forward = ports.get(requestedOf(flow));
+      if (!forward || isInRanges(internal, flow.original.source)) return false;
+      return !leadsTo(forward.outside ?? forward.inside, flow);
+    };
+    const isOutdated = (flow: Connection): boolean => isWrongForAll(flow) || isWrongForClient(flow);
+    const selector = (flow: Connection): readonly string[] =>
+      kernelEndpointSelector(flow).concat(isWrongForAll(flow) ? [] : ['--orig-src', flow.original.source]);
+    return [{ table: 'kernel', filter: { zone: 0, protocol: 'udp' }, isOutdated, selector, isApproximate: true }];
+  },
+};

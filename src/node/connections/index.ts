@@ -1,0 +1,21 @@
+/** The checks that depend only on the store. That of the Gateways' SNAT also needs their watches of IPs, so `GatewayFlows` registers it. */
+import type { Check } from './check.ts';
+import { divertedConnections } from './diverted-replies.ts';
+import { movedFloatingIPs } from './floating-ips.ts';
+import { forwardedUdpFlows } from './forwarded-udp.ts';
+import { linkFlows } from './link-flows.ts';
+import { masquerading } from './masquerading.ts';
+import { unansweredAttempts } from './tcp-endpoints.ts';
+import { untranslatedFlows } from './translated-destinations.ts';
+import { removedUdpEndpoints } from './udp-endpoints.ts';
+
+export const connectionChecks: readonly Check[] = [
+  divertedConnections,
+  forwardedUdpFlows,
+  linkFlows,
+  masquerading,
+  movedFloatingIPs,
+  removedUdpEndpoints,
+  unansweredAttempts,
+  untranslatedFlows,
+];

@@ -1,0 +1,16 @@
+/** Finds the flows that a node link still sends to a removed endpoint of a cluster Service. */
+import { equal } from '../../store/equal.ts';
+import { type BalancedPort, missesEndpoints } from '../node-links/link-endpoints.ts';
+import { nodeLinks } from '../node-links/node-links.ts';
+import type { Check } from './check.ts';
+
+export const linkFlows: Check<ReadonlyMap<string, readonly BalancedPort[]>, string> = {
+  name: 'endpoints of node links',
+  state: (world, node) =>
+    new Map(world.derive(nodeLinks, node).flatMap(({ vpc, balanced }) => (balanced ? [[vpc, balanced]] : []))),
+  changes: (before, now) => [...now.keys()].filter((vpc) => !equal(now.get(vpc), before?.get(vpc))),
+  searches: (vpcs, now) =>
+    [...now]
+      .filter(([vpc]) => vpcs.includes(vpc))
+      .map(([vpc, ports]) => ({ table: `link/${vpc}`, isOutdated: (each) => missesEndpoints(ports, each) })),
+};

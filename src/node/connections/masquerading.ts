@@ -1,0 +1,35 @@
+/** Finds the flows through the node that an edit of `snat` or `snatExceptions` concerns, and the node's own flows to a floating address that has moved. */
+import type { Connection } from '../../kernel/connections.ts';
+import { equal } from '../../store/equal.ts';
+import { type NodeEgress, nodeEgress } from '../egress/node-egress.ts';
+import { local } from '../facts.ts';
+import type { Check } from './check.ts';
+import { isOutdated as hasOutdatedSource, movedFloatingAddresses, nodeSnatRules } from './stale-snat.ts';
+
+/** The sources and destinations without SNAT, and the floating addresses. A new Subnet with SNAT changes nothing here, so it starts no search. */
+const specialCasesOf = ({ families }: NodeEgress): unknown =>
+  families.map(({ known, masqueraded, exceptions, floating }) => [
+    floating,
+    known.filter((range) => !masqueraded.includes(range)),
+    exceptions,
+  ]);
+
+const replacedRules = (before: NodeEgress | undefined, now: NodeEgress): readonly NodeEgress[] =>
+  before && !equal(specialCasesOf(before), specialCasesOf(now)) ? [before] : [];
+
+export const masquerading: Check<NodeEgress, NodeEgress> = {
+  name: 'SNAT of the node',
+  state: (world, node) => world.derive(nodeEgress, node),
+  changes: replacedRules,
+  file: { name: 'node-snat', content: (egress) => egress, changes: replacedRules },
+  searches(replaced, now, world) {
+    const own = (world.get('Host', local)?.addresses ?? []).map(({ address }) => address);
+    const rules = nodeSnatRules(now, own);
+    const earlier = replaced.map((each) => nodeSnatRules(each, own));
+    const moved = movedFloatingAddresses(now, replaced);
+    const isMisdirected = ({ original, reply }: Connection): boolean =>
+      own.includes(original.source) && (moved.get(original.destination) ?? reply.source) !== reply.source;
+    const isOutdated = (each: Connection): boolean => isMisdirected(each) || hasOutdatedSource(each, rules, earlier);
+    return [{ table: 'kernel', filter: { zone: 0 }, isOutdated }];
+  },
+};

@@ -1,0 +1,89 @@
+/**
+ * Finds the UDP flows that OVN still sends to a removed endpoint. ovn-controller flushes them once (`ct_flush`), but the datapath keeps its old flows
+ * a moment longer. A packet in that moment creates the entry again, and a client that keeps sending never gets another endpoint.
+ */
+
+import { type Connection, endpointOf, switchEndpointSelector } from '../../kernel/connections.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { servesService } from '../../model/served-services.ts';
+import { type ByService, byService, membersOf, membersOnlyIn } from '../../model/service-shards.ts';
+import { familyOf } from '../../net/address.ts';
+import { hostPort } from '../../net/text.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { wantsStrict } from '../../topology/addressing/enforcement.ts';
+import { exposingVpc } from '../../topology/services/offers-in-status.ts';
+import { addressesOfService, isForwarded, serviceRoutes } from '../../topology/services/services.ts';
+import { sharedRoutes } from '../services/relayed-routes.ts';
+import type { Check } from './check.ts';
+
+/** The address of a node port. */
+const anyAddress = '*';
+/** Ends the keys under a traffic policy `Local`. So an endpoint that every client could use counts as removed when that policy begins. */
+const localSuffix = ' Local';
+
+const keyOf = (address: string, port: number, endpoint: string): string => `${address} ${port} ${endpoint}`;
+
+/** A key for each address, UDP port and endpoint of each Service. */
+export const udpEndpoints = byService('udpEndpoints', (world: World<Inputs>, key) => {
+  const keys = world.derive(ofService, key);
+  return keys.length > 0 ? new Set(keys) : undefined;
+});
+
+const ofService: Derivation<Inputs, readonly string[]> = {
+  name: 'udpEndpointsOfService',
+  compute(world, key) {
+    const service = world.get('Service', key);
+    // Before the endpoints are read, so that those of other Services cost nothing here.
+    if (
+      !service ||
+      !isForwarded(service) ||
+      !servesService(world, service) ||
+      !service.ports.some(({ protocol }) => protocol === 'UDP')
+    )
+      return [];
+    const { clusterIPs, externalIPs } = addressesOfService(world, service);
+    const outer = [...new Set([...externalIPs, ...service.ingress])];
+    const routes = world.derive(serviceRoutes, key);
+    return [...routes, ...sharedRoutes(world, key, routes)]
+      .filter(({ protocol }) => protocol === 'UDP')
+      .flatMap(({ family, port, nodePort, cluster, local }) => {
+        const behind = (address: string, servicePort: number, isLocal: boolean): readonly string[] =>
+          (isLocal ? local : cluster).map(
+            (each) => keyOf(address, servicePort, hostPort(each.address, each.port)) + (isLocal ? localSuffix : ''),
+          );
+        return [
+          ...[...clusterIPs, ...outer]
+            .filter((address) => familyOf(address) === family)
+            .flatMap((address) => behind(address, port, service.internalLocal && clusterIPs.includes(address))),
+          ...(nodePort && (world.derive(wantsStrict, '') || world.derive(exposingVpc, key))
+            ? behind(anyAddress, nodePort, service.externalLocal)
+            : []),
+        ];
+      });
+  },
+};
+
+export const removedUdpEndpoints: Check<ByService<ReadonlySet<string>>, string> = {
+  name: 'UDP endpoints',
+  state: (world) => world.derive(udpEndpoints, ''),
+  changes: (before, now) => membersOnlyIn(before ?? [], now),
+  searches(changes, now) {
+    const current = membersOf(now);
+    const missing = changes.filter((key) => !current.has(key)).map((key) => key.replace(localSuffix, ''));
+    const removed = new Set(missing.filter((key) => !current.has(key)));
+    if (removed.size === 0) return [];
+    const isOutdated = (flow: Connection): boolean =>
+      [flow.original.destination, anyAddress].some((to) =>
+        removed.has(keyOf(to, flow.original.port, endpointOf(flow))),
+      );
+    return [
+      {
+        table: 'switch',
+        filter: { protocol: 'udp' },
+        isOutdated,
+        selector: switchEndpointSelector,
+        isApproximate: true,
+      },
+    ];
+  },
+};
