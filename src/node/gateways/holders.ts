@@ -28,11 +28,6 @@ export class Holders {
     return [...this.#scopes.keys()];
   }
 
-  /** Who has an address. */
-  get(scope: string, address: string): string | undefined {
-    return this.#scopes.get(scope)?.get(address);
-  }
-
   /** Sets all holders of a scope. @returns the holdings that have ended */
   replace(scope: string, present: ReadonlyMap<string, string>): readonly Holding[] {
     const before = this.#scopes.get(scope) ?? [];
