@@ -9,7 +9,8 @@ import { getOrCreate } from '../../store/get-or-create.ts';
 import { localhost } from '../services/host-ports.ts';
 import { servicesTable } from '../services/kernel.ts';
 import { type NodeServices, nodeServices } from '../services/node-services.ts';
-import type { Forward, Way } from '../services/ways.ts';
+import { addressesOfNodes } from '../services/service-on-node.ts';
+import { appliesSnat, type Forward, type Way } from '../services/ways.ts';
 import type { Check } from './check.ts';
 import { internalClients } from './internal-clients.ts';
 
@@ -30,6 +31,10 @@ const leadsTo = (way: Way | undefined, { reply }: Connection): boolean =>
     targets.some(({ address, port }) => address === reply.source && port === reply.sourcePort),
   );
 
+/** Whether an external client's flow has SNAT, although a new flow would keep the client's address. */
+const hasNeedlessSnat = ({ outside }: Forward, { original, reply }: Connection): boolean =>
+  typeof outside === 'object' && reply.destination !== original.source && !appliesSnat(outside, original.source);
+
 export const forwardedUdpFlows: Check<ReadonlyMap<string, Forward>, string> = {
   name: 'UDP ports of the node',
   nftTable: servicesTable,
@@ -43,6 +48,7 @@ export const forwardedUdpFlows: Check<ReadonlyMap<string, Forward>, string> = {
     if (changes.length === 0 && ports.size === 0) return [];
     const changed = new Set(changes);
     const internal = world.derive(internalClients, node);
+    const nodes = new Set(world.derive(addressesOfNodes, ''));
     const isWrongForAll = (flow: Connection): boolean => {
       const forward = ports.get(requestedOf(flow));
       // Only a process of the node may answer at a port that is no longer forwarded.
@@ -52,7 +58,9 @@ export const forwardedUdpFlows: Check<ReadonlyMap<string, Forward>, string> = {
     const isWrongForClient = (flow: Connection): boolean => {
       const forward = ports.get(requestedOf(flow));
       if (!forward || isInRanges(internal, flow.original.source)) return false;
-      return !leadsTo(forward.outside ?? forward.inside, flow);
+      if (!leadsTo(forward.outside ?? forward.inside, flow)) return true;
+      // Only after an edit, because the SNAT may be another program's. Nodes always get SNAT.
+      return changed.has(requestedOf(flow)) && !nodes.has(flow.original.source) && hasNeedlessSnat(forward, flow);
     };
     const isOutdated = (flow: Connection): boolean => isWrongForAll(flow) || isWrongForClient(flow);
     const selector = (flow: Connection): readonly string[] =>

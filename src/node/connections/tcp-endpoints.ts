@@ -17,16 +17,23 @@ import type { Check, Search } from './check.ts';
 /** The endpoints as `address:port`, by Service. */
 export const tcpEndpoints = byService('tcpEndpoints', (world: World<Inputs>, key) => world.derive(ofService, key));
 
+/** Marks a target of external clients under `externalTrafficPolicy: Cluster`, so that it counts as removed when the policy becomes `Local`. */
+const forExternal = (target: string): string => `${target} external`;
+
 const ofService: Derivation<Inputs, ReadonlySet<string>> = {
   name: 'tcpEndpointsOfService',
   compute(world, key) {
     const service = world.get('Service', key);
     if (!service || !servesService(world, service)) return new Set();
-    return new Set(
-      withRelayedRoutes(world, key)
-        .flatMap(({ protocol, cluster, local }) => (protocol === 'TCP' ? [...cluster, ...local] : []))
-        .map(({ address, port }) => hostPort(address, port)),
-    );
+    const routes = withRelayedRoutes(world, key).filter(({ protocol }) => protocol === 'TCP');
+    const endpoints = routes
+      .flatMap(({ cluster, local }) => [...cluster, ...local])
+      .map(({ address, port }) => hostPort(address, port));
+    const hasExternalClients = service.type !== 'ClusterIP' || service.externalIPs.length > 0;
+    if (!hasExternalClients || service.externalLocal) return new Set(endpoints);
+    // A node forwards to the ClusterIP if OVN can choose the endpoint.
+    const clusterIPs = routes.flatMap(({ port }) => service.clusterIPs.map((address) => hostPort(address, port)));
+    return new Set([...endpoints, ...[...endpoints, ...clusterIPs].map(forExternal)]);
   },
 };
 
@@ -55,7 +62,7 @@ export const unansweredAttempts: Check<ByService<ReadonlySet<string>>, string> =
         const endpoint = endpointOf(attempt);
         const isOfOtherProxy = attempt.zone === 0 && !hasFeature(world, 'serviceProxy');
         if (isOfOtherProxy || endpoint === requestedOf(attempt)) return false;
-        return removed.has(endpoint) || removed.has(anyEndpoint);
+        return removed.has(endpoint) || removed.has(forExternal(endpoint)) || removed.has(anyEndpoint);
       },
       isPending: (attempts) => [...new Set(attempts.map(endpointOf))].some(isGone),
     };

@@ -1,5 +1,7 @@
 // Running traffic follows each field of a Service that decides its endpoint. The flows never pause, and begin before their Service exists.
+
 import { Cluster, type RunningPod } from '../../support/bed/cluster.ts';
+import { underlayHostAddress } from '../../support/bed/external.ts';
 import { endpointSlices, service } from '../../support/expect/objects.ts';
 import { SteadyFlow, serveSteady, untilAnswered } from '../../support/packets/steady.ts';
 import { sketch } from '../../support/topology/history.ts';
@@ -40,6 +42,8 @@ describe('running traffic to a Service', function () {
       let flows: Record<'clusterIP' | 'externalIP' | 'nodePort', SteadyFlow[]>;
       const all = () => Object.values(flows).flat();
       const udp = (some = all()) => some.filter(({ title }) => title.startsWith('udp'));
+      const fromOutside = () =>
+        flows.nodePort.filter(({ title }) => title.includes(cluster.bed.external.underlayHost.netns));
       const reach = (some: readonly SteadyFlow[], name: string) =>
         untilAnswered(some, (answer) => answer.split(' ')[0] === name);
       const usual = {
@@ -144,6 +148,31 @@ describe('running traffic to a Service', function () {
         }
         await lead(['last']);
         await reach(all(), 'last');
+      });
+
+      it("shows an external client's address after a switch to externalTrafficPolicy: Local", async () => {
+        const external = udp(fromOutside());
+        await pods.next!.from('nft', ['delete table inet silent']);
+        await edit({ sessionAffinity: 'ClientIP' });
+        await lead(['next']);
+        await reach(external, 'next');
+        await edit({ sessionAffinity: 'ClientIP', externalTrafficPolicy: 'Local' });
+        const addresses = [underlayHostAddress.ipv4, underlayHostAddress.ipv6];
+        await untilAnswered(external, (answer) => addresses.some((address) => answer === `next ${address}`));
+      });
+
+      it('redirects unanswered TCP attempts after a switch to externalTrafficPolicy: Local', async () => {
+        await lead(['far']);
+        await edit();
+        await reach(udp(), 'nothing');
+        const attempts = Object.values(cluster.bed.node('n1').address).map(
+          (address) => new SteadyFlow(cluster.bed.external.underlayHost.netns, 'tcp', address, nodePort),
+        );
+        flows.nodePort.push(...attempts);
+        await reach(attempts, 'nothing');
+        await lead(['far', 'next']);
+        await edit({ externalTrafficPolicy: 'Local' });
+        await reach(attempts, 'next');
       });
 
       it('ends with the Service', async () => {

@@ -39,6 +39,10 @@ export const web = (endpoint: string, spec = ''): readonly string[] => [
   `EndpointSlice t/web with {labels: {kubernetes.io/service-name: web}, addressType: IPv4, ports: [{name: u, protocol: UDP, port: 53}, {name: t, port: 53}], endpoints: [{addresses: [${endpoint}], nodeName: n1}]}`,
 ];
 
+const nodes = [1, 2].map(
+  (number) => `Node n${number} with {status: {addresses: [{type: InternalIP, address: 172.18.0.${number}}]}}`,
+);
+
 export class SimulatedConnections {
   readonly store = new Store<AgentInputs>(indexes as readonly Index<AgentInputs>[]);
   readonly folder = mkdtempSync(join(tmpdir(), 'connections-'));
@@ -96,7 +100,7 @@ export class SimulatedConnections {
   }
 
   apply(...lines: readonly string[]): void {
-    for (const each of History.of(...campus, ...lines).now.objects.values()) {
+    for (const each of History.of(...campus, ...nodes, ...lines).now.objects.values()) {
       const kind = each.kind as SourceKind;
       this.store.put(kind, keyOf(each.metadata), sources[kind].facts(each as never) as never);
     }

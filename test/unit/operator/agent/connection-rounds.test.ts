@@ -62,6 +62,28 @@ describe('the reconciler of connections', () => {
     assert.deepEqual(secondsOfReadings(), [0, 1, 3, 6, 12, 24, 48, 96, 200, 215, 216]);
   });
 
+  for (const [protocol, affinity, target] of [
+    ['udp', 'ClientIP', '10.244.0.2:53'],
+    ['tcp', 'ClientIP', '10.244.0.2:53'],
+    ['tcp', 'None', '10.96.0.5:53'],
+  ] as const)
+    it(`deletes an external client's ${protocol} entry with SNAT to ${target} when the policy becomes Local`, async () => {
+      const spec = `sessionAffinity: ${affinity}`;
+      await agent.start(...connectionChecks);
+      agent.apply(...web('10.244.0.2', spec));
+      const [nodePort, otherNode] = ['172.18.0.1:30053', '172.18.0.2:700'];
+      agent.listing = entry(protocol, '198.51.100.1:700', nodePort, target, { seenAs: '100.64.0.2:700' });
+      await agent.runUntil(200);
+      assert.equal(agent.deletions.length, 0);
+      agent.apply(...web('10.244.0.2', `${spec}, externalTrafficPolicy: Local`));
+      agent.listing += entry('udp', '198.51.100.2:700', nodePort, '10.244.0.2:53');
+      agent.listing += entry('udp', otherNode, nodePort, '10.244.0.2:53', { seenAs: '100.64.0.2:701' });
+      await agent.runUntil(203);
+      const inKernel = agent.deletions.filter(({ table }) => table === 'kernel');
+      const clients = inKernel.map(({ selector }) => /--orig-src (\S+)/.exec(selector)?.[1]);
+      assert.deepEqual(new Set(clients), new Set(['198.51.100.1']));
+    });
+
   it('deletes both directions of a floating IP that has left its pod', async () => {
     const moved = [...movedFloatingIPs.changes(new Map([['192.0.2.9', '10.1.0.2']]), new Map(), agent.store.world)];
     agent.listing = [
