@@ -4,7 +4,7 @@
  */
 import { Environment } from '@marcbachmann/cel-js';
 import { type Address, formatAddress, parseAddress } from '../net/address.ts';
-import { type Cidr, contains, formatCidr, parseCidr } from '../net/cidr.ts';
+import { type Cidr, contains, formatCidr, parseCidr, parseCidrs } from '../net/cidr.ts';
 
 /** A rule, and what to say when it is broken (apiextensions.k8s.io/v1 `ValidationRule`). */
 export interface Rule {
@@ -73,7 +73,7 @@ function network(text: string): Network {
   return new Network(cidr, ip(text.slice(0, text.indexOf('/'))).address);
 }
 
-const ranges = (...texts: readonly string[]): readonly Cidr[] => texts.flatMap((text) => parseCidr(text) ?? []);
+const ranges = (...texts: readonly string[]): readonly Cidr[] => parseCidrs(texts);
 const isIn = (list: readonly Cidr[], { address }: Ip): boolean => list.some((range) => contains(range, address));
 const linkLocal = ranges('169.254.0.0/16', 'fe80::/10');
 /** Unspecified, loopback, multicast and broadcast addresses, as Go's `netip.Addr.IsGlobalUnicast` excludes them. */

@@ -7,7 +7,7 @@ import { apiVersion, classLabel, type GatewaySpec, type IPSpec, type VpcClassSpe
 import { nameOf, ownKind, sourceKind } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
 import { type Role, roleHas, roleIn } from '../model/role.ts';
-import { type Address, bitsOf, type Family, formatAddress, parseAddress } from '../net/address.ts';
+import { type Address, bitsOf, bothFamilies, type Family, formatAddress, parseAddress } from '../net/address.ts';
 import { type Cidr, formatCidr, parseCidr } from '../net/cidr.ts';
 import { roleAmong } from '../preview/surroundings.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
@@ -120,7 +120,7 @@ function externalSubnet(
   claims: number,
 ): ManifestObject {
   const named = users.flat().flatMap((text) => parseAddress(text) ?? []);
-  const families = (['ipv4', 'ipv6'] as const).map((family) => {
+  const families = bothFamilies.map((family) => {
     const own = named.filter((address) => address.family === family);
     const count = own.length + users.length + claims;
     const madeUp = { family, value: parseCidr(externalSupply[family])!.first + BigInt(index * 4096 + 2) };

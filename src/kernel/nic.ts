@@ -4,6 +4,8 @@
  *
  * Not moved: routes of other tables than main, routes over several interfaces, temporary IPv6 addresses, link-local ones.
  */
+
+import { bothFamilies } from '../net/address.ts';
 import type { IpCommand } from './batch.ts';
 import { type AddressJson, isInMainTable, mtuOf, type RouteJson, type ShownDevice } from './listings.ts';
 import type { CardAddress, CardRoute } from './objects.ts';
@@ -35,7 +37,7 @@ export function cardOf({ link, routes }: ShownDevice): Card {
     carrier: !link.flags?.includes('NO-CARRIER'),
     master: link.master,
     addresses: addresses.map(addressOf),
-    routes: (['ipv4', 'ipv6'] as const).flatMap((family) =>
+    routes: bothFamilies.flatMap((family) =>
       routes[family]
         .filter(isInMainTable)
         .filter(isMovable(made.size > 0))

@@ -1,5 +1,6 @@
 /** The indexes of the store: how translations find what concerns them without looking at everything. */
 
+import { familyOfText } from '../net/text.ts';
 import { type Index, indexName, indexValue } from '../store/store.ts';
 import { isAllocated } from './addressing/ip-facts.ts';
 import type { Inputs, IPFacts, NodeNetworkFacts } from './facts.ts';
@@ -144,9 +145,7 @@ const scopesOf = ({ namespace, namespaceSelector }: Inputs['PodSet']): readonly 
 
 /** Addresses that an IP claims. If a user names another address than the IP holds, that one is refused and not claimed. */
 export function claimedAddresses({ spec, held, made }: IPFacts): readonly string[] {
-  const named = (spec.addresses ?? []).filter(
-    (text) => made || held[text.includes(':') ? 'ipv6' : 'ipv4'] === undefined,
-  );
+  const named = (spec.addresses ?? []).filter((text) => made || held[familyOfText(text)] === undefined);
   return [...new Set([...named, ...[held.ipv4, held.ipv6].filter((address) => address !== undefined)])];
 }
 

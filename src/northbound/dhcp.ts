@@ -1,7 +1,7 @@
 /** `DHCP_Options` of a Subnet: one row per family (ovn-nb(5)). Ports refer to them (`Logical_Switch_Port.dhcpv4_options`, `dhcpv6_options`). */
 import type { SubnetSpec } from '../api/index.ts';
 import { type Family, familyOf, formatAddress } from '../net/address.ts';
-import { type Cidr, formatCidr, outermost, parseCidr } from '../net/cidr.ts';
+import { type Cidr, formatCidr, outermost, parseCidr, parseCidrs } from '../net/cidr.ts';
 import type { Row } from '../reconcile/output.ts';
 import type { PhysicalRouterPort } from '../topology/addressing/physical-subnets.ts';
 import type { SubnetFamily, SubnetNetwork } from '../topology/addressing/subnets.ts';
@@ -66,7 +66,7 @@ export const optionLimit = 255;
  * so the default route is among them.
  */
 function staticRoutes(ranges: readonly string[], vpcRouter: string, physicalRouter: string): string {
-  const cidrs = ranges.flatMap((text) => parseCidr(text) ?? []).filter(({ family }) => family === 'ipv4');
+  const cidrs = parseCidrs(ranges).filter(({ family }) => family === 'ipv4');
   const sorted = [...outermost(cidrs)].sort((a, b) => a.prefix - b.prefix || Number(a.first - b.first));
   return routesOption([
     { cidr: parseCidr('0.0.0.0/0')!, nextHop: physicalRouter },

@@ -3,6 +3,7 @@
 import type { PolicyPort } from '../model/kubernetes/kubernetes.ts';
 import { hasFeature } from '../model/role.ts';
 import type { Family } from '../net/address.ts';
+import { bothFamilies } from '../net/address.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import { ownEnd, portMatch } from './policy-matches.ts';
 import type { PolicyView, TrafficMatch } from './policy-view.ts';
@@ -27,7 +28,7 @@ export function domainNameMatches(
 ): readonly TrafficMatch[] {
   if (names.length === 0 || !hasFeature(view.world, 'domainNames')) return [];
   const on = ports.length === 0 ? '' : ` && (${ports.map(portMatch).join(' || ')})`;
-  return (['ipv4', 'ipv6'] as const).flatMap((family) => {
+  return bothFamilies.flatMap((family) => {
     const ip = ipOf(family);
     const from = ownEnd(view, 'egress');
     const to = (setOf: typeof domainNameSetOf) =>

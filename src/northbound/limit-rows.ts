@@ -2,6 +2,7 @@
 
 import type { Inputs } from '../model/facts.ts';
 import type { Family } from '../net/address.ts';
+import { bothFamilies } from '../net/address.ts';
 import { type Cidr, formatCidr } from '../net/cidr.ts';
 import type { PortSpan, Traffic } from '../net/traffic.ts';
 import type { Uuid } from '../ovsdb/index.ts';
@@ -89,7 +90,7 @@ function matchOf(ports: string, direction: Direction, traffic: readonly Traffic[
 
 /** `ip`, or what the packet's peer and destination port must be. */
 function classMatch({ peers, ports }: Traffic, field: 'src' | 'dst', setOf: SetName): string {
-  const families = (['ipv4', 'ipv6'] as const).flatMap((family) => familyMatch(peers ?? [], family, field, setOf));
+  const families = bothFamilies.flatMap((family) => familyMatch(peers ?? [], family, field, setOf));
   const parts = [
     ...(peers ? [anyOf(families)] : []),
     ...(ports ? [anyOf(ports.map(portMatch))] : []),
@@ -128,7 +129,7 @@ export function peerSetRows(
   const keys = lists
     .flatMap(({ Ingress, Egress }) => [...Ingress, ...Egress])
     .flatMap(({ traffic }) => traffic)
-    .flatMap(({ peers = [] }) => (['ipv4', 'ipv6'] as const).flatMap((family) => peerSetKey(peers, family) ?? []));
+    .flatMap(({ peers = [] }) => bothFamilies.flatMap((family) => peerSetKey(peers, family) ?? []));
   return [...new Set(keys)].map((key) =>
     row(context, 'Address_Set', owner, `limits/${key}`, {
       name: setNames(context, owner)(key),

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { defaultName } from '../api/index.ts';
 import type { Family } from '../net/address.ts';
+import { bothFamilies } from '../net/address.ts';
 import { linkLocalOf } from '../net/mac.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { Owner, Row } from '../reconcile/output.ts';
@@ -39,7 +40,7 @@ export const rerouteTo = (port: Uuid, mac: string): Columns<'Logical_Router_Poli
 
 /** One match from those of both families. A family without one does not match. */
 export function inEitherFamily(matchOf: (ip: 'ip4' | 'ip6', family: Family) => string | undefined): string {
-  const matches = (['ipv4', 'ipv6'] as const).flatMap((family) => matchOf(ipOf(family), family) ?? []);
+  const matches = bothFamilies.flatMap((family) => matchOf(ipOf(family), family) ?? []);
   return matches.map((match) => `(${match})`).join(' || ') || '0';
 }
 

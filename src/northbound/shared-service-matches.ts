@@ -4,7 +4,7 @@ import { defaultName } from '../api/index.ts';
 import { type PodSetFacts, podSetKey } from '../model/policies/pod-sets.ts';
 import { serviceLinkName } from '../model/port-names.ts';
 import type { Relay } from '../model/relays.ts';
-import { type Family, parseAddress } from '../net/address.ts';
+import { bothFamilies, type Family, parseAddress } from '../net/address.ts';
 import { type Cidr, networkOfOne, overlaps, parseCidr, without } from '../net/cidr.ts';
 import { clientAliasRanges, internalRanges } from '../net/internal-ranges.ts';
 import { cableOf } from '../net/link-addresses.ts';
@@ -35,7 +35,7 @@ export function relayMatches(view: PolicyView, traffic: Traffic, own: string): r
     const relays = world
       .derive(relaysOf, vpc, 'sharedServices')
       .filter((relay) => concerns(view, traffic, relay.protocol, relay));
-    return (['ipv4', 'ipv6'] as const).flatMap((family) => {
+    return bothFamilies.flatMap((family) => {
       const some = relays.filter((relay) => relay.family === family);
       if (some.length === 0) return [];
       const match = `${own} && ${ipOf(family)}.dst == ${cableOf(link).link[family]} && ${toRelayPorts(some)}`;

@@ -5,7 +5,7 @@
  * The Vpc's router would drop them too, but by then conntrack knows the connection. A client that keeps sending UDP
  * from the same port would then never be load balanced, even when the Service gets endpoints.
  */
-import { formatCidr, parseCidr } from '../net/cidr.ts';
+import { formatCidr, parseCidrs } from '../net/cidr.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { Owner, Row } from '../reconcile/output.ts';
 import { aclPlaces } from './priorities.ts';
@@ -22,7 +22,7 @@ export function unservedRows(
   logicalSwitch: Uuid,
   services: readonly string[],
 ): readonly Row[] {
-  const cidrs = services.flatMap((text) => parseCidr(text) ?? []);
+  const cidrs = parseCidrs(services);
   if (cidrs.length === 0) return [];
   const columns = {
     ...aclPlaces.unserved,

@@ -5,7 +5,7 @@ import type { Inputs } from '../model/facts.ts';
 import { describePeer, hybridState, hybridVpc, peerAt } from '../model/hybrid/hybrid-overlay.ts';
 import { isForeign } from '../model/hybrid/own-nodes.ts';
 import { addressedPodsOfNode } from '../model/indexes.ts';
-import { isInRanges, parseCidr } from '../net/cidr.ts';
+import { isInRanges, parseCidr, parseCidrs } from '../net/cidr.ts';
 import type { World } from '../store/store.ts';
 
 /** The pod of a connected foreign node that has an address in a Vpc, as `namespace/name`. */
@@ -17,10 +17,7 @@ export function foreignPodAt(world: World<Inputs>, vpc: string, address: string)
 
 /** Whether the other side has a route to an address of ours. */
 export const isKnownToPeers = (world: World<Inputs>, address: string): boolean =>
-  isInRanges(
-    (world.derive(hybridState, '')?.nodeCidrs ?? []).flatMap((text) => parseCidr(text) ?? []),
-    address,
-  );
+  isInRanges(parseCidrs(world.derive(hybridState, '')?.nodeCidrs), address);
 
 /** How a pod of ours meets the other side. */
 export interface HybridReach {

@@ -7,7 +7,7 @@ import { claimedAddresses, floatingByTarget, targetKey, targetOf } from '../mode
 import { hasFeature } from '../model/role.ts';
 import type { World } from '../store/store.ts';
 import { virtualAddressesOf, virtualIPsOf } from '../topology/addressing/virtual-ips.ts';
-import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
+import { ipsOfPod } from '../topology/attachments/attachments.ts';
 import { floatingWay } from '../topology/egress/floating-addresses.ts';
 import { egressOfInterface } from '../topology/egress-table/paths.ts';
 import { mayForward } from '../topology/peerings/forwarding.ts';
@@ -64,17 +64,16 @@ function useOfInterface(world: World<Inputs>, key: string): CloudUse {
   };
 }
 
-/** The keys of the IPs of a pod's interfaces, that of eth0 first. */
-export function ipsOfPod(world: World<Inputs>, key: string): readonly string[] {
+/** The keys of the IPs of a pod's interfaces, that of eth0 first; none while the pod waits for that one. */
+export function ipsOfConnectedPod(world: World<Inputs>, key: string): readonly string[] {
   const pod = world.get('Pod', key);
-  if (pod && !hasFeature(world, 'mainInterface')) return additionalIpsOfPod(world, pod);
-  const main = pod && ipOfPod(world, pod.meta);
-  return pod && main !== undefined ? [main, ...additionalIpsOfPod(world, pod)] : [];
+  if (!pod || (hasFeature(world, 'mainInterface') && ipOfPod(world, pod.meta) === undefined)) return [];
+  return ipsOfPod(world, pod);
 }
 
 /** What a pod has, by its key. */
 export function cloudUseOf(world: World<Inputs>, pod: string): CloudUse {
-  const uses = ipsOfPod(world, pod).map((key) => useOfInterface(world, key));
+  const uses = ipsOfConnectedPod(world, pod).map((key) => useOfInterface(world, key));
   const all = (field: keyof CloudUse): readonly string[] => [...new Set(uses.flatMap((use) => use[field]))];
   return { forwards: all('forwards'), floating: all('floating'), rates: all('rates') };
 }

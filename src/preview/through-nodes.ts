@@ -9,7 +9,7 @@ import { egressOfInterface } from '../topology/egress-table/paths.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { unreachableEndpoints } from '../topology/services/service-vpcs.ts';
 import { clientNamespacesOf } from '../topology/services/shared-services.ts';
-import { ipsOfPod } from './private-cloud.ts';
+import { ipsOfConnectedPod } from './private-cloud.ts';
 import { accessOfTenants } from './public-services.ts';
 
 /**
@@ -39,7 +39,7 @@ function throughNodes(world: World<Inputs>, vpc: string, namesNodes: boolean): r
 
 /** The entries of `allowedPrivateCidrs` that apply to a pod; `undefined` unless it leaves a private Vpc with a node's address. */
 export function privateRangesOfPod(world: World<Inputs>, key: string): readonly string[] | undefined {
-  const all = ipsOfPod(world, key);
+  const all = ipsOfConnectedPod(world, key);
   const ips = hasFeature(world, 'mainInterface') ? all.slice(0, 1) : all;
   const lists = ips.map((ip) => privateRangesOfInterface(world, ip)).filter((ranges) => ranges !== undefined);
   return lists.length === 0 ? undefined : [...new Set(lists.flat())];

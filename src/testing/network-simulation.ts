@@ -7,7 +7,7 @@ import { enableChecks } from '../checks/index.ts';
 import { checkOptions } from '../checks/options.ts';
 import { type End, endOf, type Traffic } from '../checks/routes.ts';
 import { keyOf } from '../model/meta.ts';
-import { type Family, familyName, familyOf, formatAddress, parseAddress } from '../net/address.ts';
+import { bothFamilies, type Family, familyName, familyOf, formatAddress, parseAddress } from '../net/address.ts';
 import { shown } from '../patterns/mistakes.ts';
 import { Port } from '../patterns/port.ts';
 import type { Simulation } from '../preview/simulation.ts';
@@ -215,7 +215,7 @@ export class NetworkSimulation {
 
   /** One verdict for each family that the two members share. */
   #verdictsOn({ client, server, traffic, family: only }: Attempt): readonly ConnectionResult[] {
-    const verdicts = (['ipv4', 'ipv6'] as const)
+    const verdicts = bothFamilies
       .filter((family) => [undefined, familyName(family)].includes(only))
       .flatMap((family) => {
         const [source, target] = [endIn(client, family), endIn(server, family)];

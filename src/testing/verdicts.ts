@@ -5,7 +5,7 @@ import { type AppModel, hasAssumedClass } from '../checks/app-model.ts';
 import { type End, obstaclesBetween, type PlacedPod, type Traffic } from '../checks/routes.ts';
 import { isPhysical } from '../model/addressing/physical.ts';
 import { familyOf } from '../net/address.ts';
-import { isInRanges, parseCidr } from '../net/cidr.ts';
+import { isInRanges, parseCidrs } from '../net/cidr.ts';
 import { type Party, policyVerdict } from '../preview/policy-verdict.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { hasNodePorts } from '../topology/addressing/join-network.ts';
@@ -37,10 +37,7 @@ export function undecidable(why: string): never {
 }
 
 export const isIn = (cidrs: readonly string[] | undefined, address: string): boolean =>
-  isInRanges(
-    (cidrs ?? []).flatMap((cidr) => parseCidr(cidr) ?? []),
-    address,
-  );
+  isInRanges(parseCidrs(cidrs), address);
 
 /** The verdict on a connection between two addresses of one family, of which at least one belongs to a pod. */
 export function verdictOn(model: AppModel, simulation: Simulation, from: End, to: End, traffic: Traffic): Verdict {

@@ -7,6 +7,7 @@ import { arrivalFrame, sendThrough } from '../../../src/kernel/conntrack/transfe
 import { announcement } from '../../../src/kernel/migration-flows.ts';
 import { hasConnections, hasRemoteConnection, runsPasst } from '../../../src/kernel/pod-sockets.ts';
 import { integrationBridge } from '../../../src/model/port-names.ts';
+import { bothFamilies } from '../../../src/net/address.ts';
 import type { MigratingPort } from '../../../src/node/pods/migrating-ports.ts';
 import { exchange } from '../host/bridge-socket.ts';
 import { runCommand } from '../host/command.ts';
@@ -105,7 +106,7 @@ async function hasRestoredConnection(pid: number, addresses: readonly string[]):
 async function hurryNeighbourDiscovery({ netns, ifname }: MigratingPort['sandbox']): Promise<() => Promise<unknown>> {
   const sysctl = (args: readonly string[]) =>
     runCommand('nsenter', [`--net=${reachable(netns)}`, 'sysctl', '-e', ...args]);
-  const wanted = ['ipv4', 'ipv6'].flatMap((family) =>
+  const wanted = bothFamilies.flatMap((family) =>
     ['retrans_time_ms=100', 'mcast_solicit=30'].map((setting) => `net.${family}.neigh.${ifname}.${setting}`),
   );
   const before = await sysctl(wanted.map((setting) => setting.split('=')[0]!));

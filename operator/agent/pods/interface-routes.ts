@@ -14,7 +14,7 @@ import type { IpCommand } from '../../../src/kernel/batch.ts';
 import type { RouteJson } from '../../../src/kernel/listings.ts';
 import { interfaceTables } from '../../../src/kernel/marks.ts';
 import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
-import { formatAddress } from '../../../src/net/address.ts';
+import { bothFamilies, formatAddress } from '../../../src/net/address.ts';
 import { formatCidr, parseCidr } from '../../../src/net/cidr.ts';
 import { asNetwork } from '../../../src/net/text.ts';
 import type { LinkAddress, PodRoute } from '../../../src/node/pods/pod-assignment.ts';
@@ -33,8 +33,7 @@ export type RoutedInterface = {
 /** Priorities of the rules. That for packets from the first interface is also the number of its table. */
 const priorities = { kernel: '0', arriving: '100', first: interfaceTables.first, local: '2000' };
 
-const families = ['ipv4', 'ipv6'] as const;
-type Family = (typeof families)[number];
+type Family = (typeof bothFamilies)[number];
 const everywhere = { ipv4: '0.0.0.0/0', ipv6: '::/0' };
 const isOf = (family: Family, text: string): boolean => text.includes(':') === (family === 'ipv6');
 
@@ -48,7 +47,7 @@ export async function routeAnother(
   added: RoutedInterface,
   signal?: AbortSignal,
 ): Promise<void> {
-  for (const family of families) {
+  for (const family of bothFamilies) {
     if (!added.addresses.some(({ cidr }) => isOf(family, cidr))) continue;
     const options = { netns: reachable(netns), family, ...(signal ? { signal } : {}) };
     const rules = await rulesIn(netns, family);
@@ -121,7 +120,7 @@ export async function routeInterfaces(
   netns: string,
   interfaces: readonly RoutedInterface[],
   signal?: AbortSignal,
-  only: readonly Family[] = families,
+  only: readonly Family[] = bothFamilies,
 ): Promise<void> {
   for (const family of only) {
     const routed = interfaces.filter(({ addresses }) => addresses.some(({ cidr }) => isOf(family, cidr)));

@@ -3,7 +3,7 @@
 import { namespaceNameLabel } from '../../../src/api/group.ts';
 import { apiVersion, kinds, type NetworkConfig } from '../../../src/api/index.ts';
 import { familyOf } from '../../../src/net/address.ts';
-import { overlaps, parseCidr } from '../../../src/net/cidr.ts';
+import { overlaps, parseCidr, parseCidrs } from '../../../src/net/cidr.ts';
 import { isIPv6Text } from '../../../src/net/text.ts';
 import { type Api, unlessMissing } from '../cluster/api.ts';
 import { attachTemporarily, needsMultus } from '../cluster/temporary-interface.ts';
@@ -21,7 +21,7 @@ const candidates = {
 
 /** One range for the family of each address, outside of the other plugin's ranges. */
 export function testRanges(addresses: readonly string[], taken: readonly string[]): readonly string[] {
-  const others = taken.flatMap((text) => parseCidr(text) ?? []);
+  const others = parseCidrs(taken);
   const isFree = (text: string): boolean => !others.some((other) => overlaps(other, parseCidr(text)!));
   return addresses.flatMap((address) => candidates[familyOf(address)!].find(isFree) ?? []);
 }

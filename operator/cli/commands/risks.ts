@@ -2,7 +2,7 @@
 import type { Gateway, Kinds, NodeNetwork, Subnet } from '../../../src/api/index.ts';
 import { firstNames } from '../../../src/model/verdict.ts';
 import { parseAddress } from '../../../src/net/address.ts';
-import { parseCidr } from '../../../src/net/cidr.ts';
+import { parseCidrs } from '../../../src/net/cidr.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import { calicoAddressWarning } from '../cluster/calico-address.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
@@ -91,7 +91,7 @@ function unrecordedRouters({ subnets }: RiskFacts): string | undefined {
   const grown = subnets.filter(({ spec, status }) => {
     if (status?.earlierCidrs === undefined) return false;
     const written = (spec.gateways ?? []).map((text) => parseAddress(text)?.value);
-    const usual = (status.cidrs ?? []).flatMap((text) => parseCidr(text) ?? []).map(({ first }) => first + 1n);
+    const usual = parseCidrs(status.cidrs).map(({ first }) => first + 1n);
     return status.gateways?.some((text) => ![...written, ...usual].includes(parseAddress(text)?.value));
   });
   if (grown.length === 0) return undefined;

@@ -1,7 +1,7 @@
 /** Checks for the programs that react when Subnetes gives a node further addresses. Linux can't hide these addresses from them. */
 import { systemNamespace } from '../../../src/api/index.ts';
 import { parseAddress } from '../../../src/net/address.ts';
-import { parseCidr } from '../../../src/net/cidr.ts';
+import { parseCidrs } from '../../../src/net/cidr.ts';
 import { internalRanges } from '../../../src/net/internal-ranges.ts';
 import { defaultImage, type InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
@@ -16,7 +16,7 @@ import type { Finding } from './preflight.ts';
 
 /** Talos gives the kubelet the lowest address of any interface. Kubernetes does not show whether the admin has limited that choice. */
 export function talosFindings(nodes: readonly NodeObject[], joinCidrs: readonly string[]): readonly Finding[] {
-  const ours = [...joinCidrs, internalRanges.nodeCables.ipv6].flatMap((text) => parseCidr(text) ?? []);
+  const ours = parseCidrs([...joinCidrs, internalRanges.nodeCables.ipv6]);
   const affected = nodes
     .filter(isOwn)
     .filter(isTalos)

@@ -1,7 +1,7 @@
 /** The settings that the installer finds in the cluster when nobody gives them. Pure. */
 
 import type { NetworkConfigSpecProps } from '../../../src/constructs/network-config.ts';
-import { isWithin, overlaps, parseCidr } from '../../../src/net/cidr.ts';
+import { isWithin, overlaps, parseCidr, parseCidrs } from '../../../src/net/cidr.ts';
 import { asNetwork, isIPv6Text } from '../../../src/net/text.ts';
 import type { ClusterFacts } from '../cluster/cluster-facts.ts';
 import { type Distribution, distributionOf } from './distributions.ts';
@@ -73,7 +73,7 @@ const joinCandidates = ['198.19.128.0/18', '198.18.128.0/18'];
 /** The first join network that overlaps neither these ranges nor an address of a node. */
 function freeJoinCidrs({ nodes }: ClusterFacts, ranges: readonly string[]): readonly string[] {
   const ofNodes = nodes.flatMap(({ status }) => status?.addresses ?? []).map(({ address }) => asNetwork(address));
-  const taken = [...ranges, ...ofNodes].flatMap((text) => parseCidr(text) ?? []);
+  const taken = parseCidrs([...ranges, ...ofNodes]);
   const [ipv4, ipv6] = defaultRanges.joinCidrs;
   return [joinCandidates.find((text) => !taken.some((range) => overlaps(range, parseCidr(text)!))) ?? ipv4, ipv6];
 }

@@ -46,7 +46,7 @@ export function rootsIn(folder: string): readonly string[] {
 export const sourcesOf = ({ path, overlay }: Input): readonly string[] =>
   (overlay ? [...overlay.resources, ...overlay.components] : [path]).flatMap((each) => [each, ...partsOf(each)]);
 
-export const isWithin = (path: string, folder: string): boolean => relative(folder, path).split(sep)[0] !== '..';
+export const isInFolder = (path: string, folder: string): boolean => relative(folder, path).split(sep)[0] !== '..';
 
 /** How an object of Flux or Argo CD deploys a folder. */
 export interface Delivery {
@@ -79,7 +79,7 @@ export function deliveriesOf(
     const folders = foldersAt(path);
     if (folders.length === 0) return [{ inputs: [], ignored: [], outside: path }];
     const mayLeadBack = !origin.overlay && changesOwnFolder(spec, path);
-    return folders.filter((folder) => mayLeadBack || !isWithin(origin.path, folder)).map(by);
+    return folders.filter((folder) => mayLeadBack || !isInFolder(origin.path, folder)).map(by);
   };
   const ofApplication = ({ source, sources = source, destination }: Fields): readonly Delivery[] =>
     [sources]
@@ -127,7 +127,7 @@ export const isFluxKustomization = (object: ManifestObject): boolean =>
 export function folderAt(path: string, root: string): string | undefined {
   for (let top = resolve(root); ; top = dirname(top)) {
     const folder = join(top, path);
-    if (isWithin(folder, root) && isFolder(folder)) return join(root, relative(root, folder));
+    if (isInFolder(folder, root) && isFolder(folder)) return join(root, relative(root, folder));
     if (top === dirname(top)) return undefined;
   }
 }

@@ -4,13 +4,13 @@ import { dirname, join, resolve } from 'node:path';
 import { knownKinds } from '../../../src/manifests/server/kinds.ts';
 import { some } from '../../../src/preview/words.ts';
 import { progress } from '../report.ts';
-import { isWithin } from './folders.ts';
+import { isInFolder } from './folders.ts';
 import type { NamedManifest } from './inputs.ts';
 
 /** The outermost Helm chart within one of the folders that a file belongs to. */
 function chartOf(file: string, folders: readonly string[]): string | undefined {
   let chart: string | undefined;
-  for (let folder = dirname(file); folders.some((each) => isWithin(folder, each)); folder = dirname(folder)) {
+  for (let folder = dirname(file); folders.some((each) => isInFolder(folder, each)); folder = dirname(folder)) {
     if (existsSync(join(folder, 'Chart.yaml'))) chart = folder;
     if (folder === dirname(folder)) break;
   }
@@ -40,10 +40,10 @@ export function withoutForeignFiles(
     return documents.length === 0 && unreadable.length > 0 && (isTemplate || !looksLikeManifest(text));
   };
   const empty = folders.filter((folder) =>
-    manifests.every((each) => !isWithin(each.file, folder) || isForeign(each) || each.documents.length === 0),
+    manifests.every((each) => !isInFolder(each.file, folder) || isForeign(each) || each.documents.length === 0),
   );
   const foreign = new Set(
-    manifests.filter((each) => isForeign(each) && !empty.some((folder) => isWithin(each.file, folder))),
+    manifests.filter((each) => isForeign(each) && !empty.some((folder) => isInFolder(each.file, folder))),
   );
   const files = [...foreign].map(({ file }) => file);
   const charts = [...new Set(files.flatMap((file) => chartOf(file, folders) ?? []))];

@@ -1,7 +1,7 @@
 /** Finds the parts of a Flux repository that Flux never reads: disabled applications, templates, and the YAML files of other tools. */
 import { dirname } from 'node:path';
 import { isFields } from '../../../src/manifests/server/shape.ts';
-import { folderAt, type Input, isFluxKustomization, isTopPath, isWithin } from './folders.ts';
+import { folderAt, type Input, isFluxKustomization, isInFolder, isTopPath } from './folders.ts';
 import type { NamedManifest } from './inputs.ts';
 
 type Results = ReadonlyMap<Input, NamedManifest | Error>;
@@ -21,8 +21,8 @@ function unreadInputs(
   const roots = paths.map((root) => ({ root, starts: startsIn(root) }));
   return [...plain.keys()].filter(({ path }) =>
     roots
-      .filter(({ root }) => isWithin(path, root))
-      .every(({ starts }) => starts.length > 0 && !starts.some((start) => isWithin(path, start))),
+      .filter(({ root }) => isInFolder(path, root))
+      .every(({ starts }) => starts.length > 0 && !starts.some((start) => isInFolder(path, start))),
   );
 }
 
@@ -33,11 +33,11 @@ export function outsideBootstrap(plain: Results, paths: readonly string[]): read
       fluxPaths(result)
         .filter((path) => !isTopPath(path))
         .flatMap((path) => folderAt(path, root) ?? [])
-        .map((folder) => ({ folder, isOwn: isWithin(input.path, folder) })),
+        .map((folder) => ({ folder, isOwn: isInFolder(input.path, folder) })),
     );
     // An application may deploy its own folder too, but then another Kustomization deploys it first.
     const hasParent = (start: string): boolean =>
-      targets.some(({ folder, isOwn }) => !isOwn && isWithin(start, folder));
+      targets.some(({ folder, isOwn }) => !isOwn && isInFolder(start, folder));
     return targets.filter(({ folder, isOwn }) => isOwn && !hasParent(folder)).map(({ folder }) => folder);
   };
   // `migrate` also looks at files without objects, such as the values of a plugin's chart.
@@ -50,7 +50,7 @@ export function outsideBootstrap(plain: Results, paths: readonly string[]): read
 export function filesOfOtherTools(plain: Results, paths: readonly string[]): readonly Input[] {
   const startsIn = (root: string): readonly string[] =>
     [...plain]
-      .filter(([{ path }, result]) => isWithin(path, root) && fluxPaths(result).length > 0)
+      .filter(([{ path }, result]) => isInFolder(path, root) && fluxPaths(result).length > 0)
       .map(([{ path }]) => dirname(path));
   const isForeign = (result: NamedManifest | Error): boolean =>
     !(result instanceof Error) &&

@@ -13,7 +13,7 @@ import {
 import { nodes } from '../../../src/kube/built-in.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
-import { overlaps, parseCidr } from '../../../src/net/cidr.ts';
+import { overlaps, parseCidr, parseCidrs } from '../../../src/net/cidr.ts';
 import { componentLabel, pathsOf } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
@@ -124,7 +124,7 @@ async function checkFiles({ api, settings, patience }: Run, node: string): Promi
 
 /** Flannel hands out the whole range of its node. */
 async function checkRange(api: Api, { metadata, spec }: NodeObject): Promise<void> {
-  const ranges = (spec?.podCIDRs ?? []).flatMap((text) => parseCidr(text) ?? []);
+  const ranges = parseCidrs(spec?.podCIDRs);
   const config = (await api.find(kinds.NetworkConfig, defaultName)) as NetworkConfig | undefined;
   const others = (await api.listAll<IP>(kinds.IP)).filter(({ spec: ip, status }) => {
     const address = parseCidr(`${status?.ipv4}/32`);

@@ -4,7 +4,7 @@ import { type InspectionPacket, type InspectionStatus, systemNamespace } from '.
 import { idleSenderAnswer } from '../../../src/explain/trace/idle-sender.ts';
 import type { PodFacts } from '../../../src/model/kubernetes/kubernetes.ts';
 import { roleHas } from '../../../src/model/role.ts';
-import { familyOf } from '../../../src/net/address.ts';
+import { bothFamilies, familyOf } from '../../../src/net/address.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { Api } from '../cluster/api.ts';
 import { inspect } from '../cluster/inspection.ts';
@@ -130,7 +130,7 @@ export function question(
   otherwise: string = systemNamespace,
 ): { readonly asked: string; readonly packet: InspectionPacket } {
   const pod = sender.pod ?? sender.endpoints?.[0];
-  const families: readonly unknown[] = pod ? ['ipv4', 'ipv6'] : sender.addresses.map(familyOf);
+  const families: readonly unknown[] = pod ? bothFamilies : sender.addresses.map(familyOf);
   const usable = receiver.addresses.filter((address) => families.includes(familyOf(address)));
   const wanted = usable.filter((address) => ipv6 === undefined || familyOf(address) === (ipv6 ? 'ipv6' : 'ipv4'));
   const to = wanted.find((address) => familyOf(address) === 'ipv4') ?? wanted[0];

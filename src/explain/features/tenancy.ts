@@ -8,7 +8,7 @@ import { hasFeature } from '../../model/role.ts';
 import { firstNames } from '../../model/verdict.ts';
 import { grantsOfNamespace, partName } from '../../model/vpc-claims.ts';
 import { policiesOf } from '../../preview/pod-network.ts';
-import { cloudUseOf, ipsOfPod, ratesText } from '../../preview/private-cloud.ts';
+import { cloudUseOf, ipsOfConnectedPod, ratesText } from '../../preview/private-cloud.ts';
 import { podKeyOf } from '../../topology/addressing/ip.ts';
 import { governingPolicies } from '../../topology/qos/qos.ts';
 import { conditionOf, splitId } from '../causes.ts';
@@ -104,7 +104,7 @@ function ofClaim(cluster: KnownCluster, key: string): readonly Detail[] {
 }
 
 function ofPod({ world, hidden }: KnownCluster, key: string): readonly Detail[] {
-  const ips = ipsOfPod(world, key).map((each) => world.get('IP', each)!);
+  const ips = ipsOfConnectedPod(world, key).map((each) => world.get('IP', each)!);
   const claims = world.list(grantsOfNamespace, world.get('Pod', key)!.meta.namespace).filter((each) => {
     const { meta, granted } = world.get('VpcClaim', each)!;
     return granted?.ranges.some(({ name }) => ips.some(({ spec }) => spec.subnet === partName(meta, name)));
@@ -148,7 +148,7 @@ function ofOwnObjects(world: KnownCluster['world'], key: string): readonly Detai
       .map((each) => world.get('IP', each)!)
       .flatMap((ip) => (ip.translatedTo?.length ? claimedAddresses(ip) : []))
       .join(', ');
-  const ips = ipsOfPod(world, key).map((each) => world.get('IP', each)!);
+  const ips = ipsOfConnectedPod(world, key).map((each) => world.get('IP', each)!);
   const shared = floatingOf(
     ips
       .flatMap(({ spec }) => world.list(ipsOfSubnet, spec.subnet))

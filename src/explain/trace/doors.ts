@@ -8,7 +8,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
 import { hasFeature } from '../../model/role.ts';
 import { familyOf } from '../../net/address.ts';
-import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import { hostPort } from '../../net/text.ts';
 import { hostPorts } from '../../node/services/host-ports.ts';
@@ -182,7 +182,7 @@ function passageAt(asking: Asking, node: string): Passage {
   const service = door.route && world.get('Service', key);
   const isOwn = client.key === node;
   const sources = !isOwn && service?.ingressIPs.includes(door.address ?? '') ? service.sourceRanges : [];
-  const ranges = sources.flatMap((text) => parseCidr(text) ?? []);
+  const ranges = parseCidrs(sources);
   if (sources.length > 0 && !isInRanges(ranges, client.address))
     return ending('Dropped', `its loadBalancerSourceRanges leave out ${client.address}`);
   const isClusterIP = service?.clusterIPs.includes(door.address ?? '');

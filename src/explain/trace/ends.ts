@@ -4,7 +4,7 @@ import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
 import { familyOf } from '../../net/address.ts';
-import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import { foreignPodAt } from '../../preview/hybrid.ts';
 import type { World } from '../../store/store.ts';
 import { presentPodKey } from '../../topology/addressing/ip.ts';
@@ -48,7 +48,7 @@ export function podAt(world: World<Inputs>, vpc: string, address: string): End |
 /** The pod that forwards for an address, as the next hop of the most specific route with `forwarding`. */
 export function forwarderOf(world: World<Inputs>, vpc: string, address: string): End | undefined {
   return [...world.derive(forwardedByHop, vpc)]
-    .flatMap(([hop, networks]) => networks.flatMap((text) => parseCidr(text) ?? []).map((range) => ({ hop, range })))
+    .flatMap(([hop, networks]) => parseCidrs(networks).map((range) => ({ hop, range })))
     .filter(({ range }) => isInRanges([range], address))
     .sort((a, b) => b.range.prefix - a.range.prefix)
     .flatMap(({ hop }) => podAt(world, vpc, hop) ?? [])[0];

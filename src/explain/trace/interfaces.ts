@@ -4,7 +4,7 @@ import { defaultName } from '../../api/index.ts';
 import { type Inputs, keyOf } from '../../model/facts.ts';
 import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
-import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { additionalIpsOfPod, isUnrequested } from '../../topology/attachments/attachments.ts';
@@ -15,12 +15,7 @@ export const shownInterface = (world: World<Inputs>, ip: string | undefined): st
 
 /** The prefix length of the most specific range that contains an address; -1 if none does. */
 export const longestMatch = (ranges: readonly string[], address: string): number =>
-  Math.max(
-    -1,
-    ...ranges
-      .flatMap((text) => parseCidr(text) ?? [])
-      .flatMap((range) => (isInRanges([range], address) ? range.prefix : [])),
-  );
+  Math.max(-1, ...parseCidrs(ranges).flatMap((range) => (isInRanges([range], address) ? range.prefix : [])));
 
 /** Says that Subnetes sees no packet of a pod, by its key. */
 export const withoutInterface = (pod: string): string =>

@@ -19,7 +19,7 @@ import {
 import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
-import { contains, isInRanges, parseCidr } from '../../net/cidr.ts';
+import { contains, isInRanges, parseCidrs } from '../../net/cidr.ts';
 import { borderAddress } from '../../net/cluster-link.ts';
 import { linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
@@ -312,9 +312,7 @@ function routerMacTo(world: World<Inputs>, { name, vpc, routerMac }: SubnetNetwo
   const own = world.derive(physicalRouterPort, name);
   if (!own || vpc === undefined) return routerMac;
   const destination = parseAddress(address)!;
-  const inside = [...rangesIntoVpc(world, vpc, name), ...nodesThroughVpc(world, vpc, name)].flatMap(
-    (text) => parseCidr(text) ?? [],
-  );
+  const inside = parseCidrs([...rangesIntoVpc(world, vpc, name), ...nodesThroughVpc(world, vpc, name)]);
   return kind === 'Service' || inside.some((range) => contains(range, destination)) ? own.mac : routerMac;
 }
 

@@ -1,7 +1,7 @@
 /** The fewest rules of a NetworkPolicy for some pairs of a peer and a port: peers with the same ports share a rule. */
 import type { PolicyPeer, PolicyPort, Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { compare } from '../../model/precedence.ts';
-import { parseAddress } from '../../net/address.ts';
+import { bothFamilies, parseAddress } from '../../net/address.ts';
 import { cidrsOf, contains, formatCidr, parseCidr, type Range } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 
@@ -35,7 +35,7 @@ function runsOf(numbers: Iterable<bigint>): readonly (readonly [bigint, bigint])
 
 /** The fewest blocks that have exactly these addresses. */
 const blocksOf = (texts: readonly string[]): readonly PolicyPeer[] =>
-  (['ipv4', 'ipv6'] as const).flatMap((family) => {
+  bothFamilies.flatMap((family) => {
     const values = texts
       .map((text) => parseAddress(text)!)
       .flatMap((each) => (each.family === family ? each.value : []));

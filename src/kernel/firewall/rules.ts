@@ -2,7 +2,7 @@
  * Rules of the node's own firewall in one form for nftables and iptables, and what they do with a packet. A rule may ask what is not known
  * here, such as a rate or an ipset. So a condition is true, false or `undefined`.
  */
-import { type Family, parseAddress } from '../../net/address.ts';
+import { bothFamilies, type Family, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 
 export type Hook = 'input' | 'forward' | 'output';
@@ -57,7 +57,7 @@ export interface FirewallTable {
 
 /** The families of the packets that a table sees. */
 export const familiesOf = ({ family }: FirewallTable): readonly Family[] =>
-  family === 'inet' ? ['ipv4', 'ipv6'] : [family === 'ip' ? 'ipv4' : 'ipv6'];
+  family === 'inet' ? bothFamilies : [family === 'ip' ? 'ipv4' : 'ipv6'];
 
 /** Where a packet is denied: by which rule, and at which rule of the base chain the way there begins. */
 export interface Denial {

@@ -3,8 +3,8 @@
  * tracks connections on each node, and would drop that answer. So it does not track what passes between such a Subnet and the outside.
  */
 import type { Inputs } from '../../model/facts.ts';
-import { type Family, parseAddress } from '../../net/address.ts';
-import { everything, formatCidr, networkOfOne, parseCidr, without } from '../../net/cidr.ts';
+import { bothFamilies, type Family, parseAddress } from '../../net/address.ts';
+import { everything, formatCidr, networkOfOne, parseCidrs, without } from '../../net/cidr.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
 import { groupName, ipOf, joinSwitchOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row, Translation } from '../../reconcile/output.ts';
@@ -28,9 +28,7 @@ export function northbound(context: Northbound, world: World<Inputs>, name: stri
   });
   const rows = [...new Set(subnets.map(({ vpc }) => vpc))].flatMap((vpc) => {
     const ranges = subnets.filter((each) => each.vpc === vpc).flatMap((each) => each.ranges);
-    return (['ipv4', 'ipv6'] as const).flatMap((family) =>
-      statelessRows(context, world, `BGPPeer/${name}`, { vpc, family, ranges }),
-    );
+    return bothFamilies.flatMap((family) => statelessRows(context, world, `BGPPeer/${name}`, { vpc, family, ranges }));
   });
   return { resolved: true, output: { rows, contributions: [] } };
 }
@@ -41,7 +39,7 @@ function statelessRows(
   owner: string,
   { vpc, family, ranges }: { readonly vpc: string; readonly family: Family; readonly ranges: readonly string[] },
 ): readonly Row[] {
-  const pods = ranges.flatMap((text) => parseCidr(text) ?? []).filter((each) => each.family === family);
+  const pods = parseCidrs(ranges).filter((each) => each.family === family);
   const join = joinCidrsOf(world, vpc);
   if (pods.length === 0 || join.length === 0) return [];
   // The nodes' own connections stay tracked, for Services. The set lists all others, because OVN multiplies out the members of a `!=`.

@@ -4,7 +4,7 @@ import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { refusalOf } from '../../model/role-refusals.ts';
 import { verdict } from '../../model/verdict.ts';
-import { familyName } from '../../net/address.ts';
+import { bothFamilies, familyName } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { acceptedSubnetsOf, subnetNetwork } from '../../topology/addressing/subnets.ts';
@@ -94,7 +94,7 @@ function lackingFamily(world: World<Inputs>, { spec }: Inputs['Egress'], { vpc =
       .derive(acceptedSubnetsOf, vpc)
       .flatMap((name) => world.derive(subnetNetwork, name)?.families.map(({ family }) => family) ?? []),
   );
-  const lacking = (['ipv4', 'ipv6'] as const).find(
+  const lacking = bothFamilies.find(
     (family) =>
       used.has(family) &&
       (!spec.destinations || spec.destinations.some((cidr) => parseCidr(cidr)?.family === family)) &&

@@ -5,7 +5,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { gatewayExternalPortName, gatewayLinkPortName } from '../../model/port-names.ts';
-import { parseAddress } from '../../net/address.ts';
+import { bothFamilies, parseAddress } from '../../net/address.ts';
 import { linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import { asNetwork } from '../../net/text.ts';
@@ -15,8 +15,6 @@ import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { everything } from '../../topology/egress/egress.ts';
 import type { GatewayWay } from '../../topology/egress/gateways.ts';
-
-const families = ['ipv4', 'ipv6'] as const;
 
 /** The switch, its ports, and the router's external port and default routes. */
 export function nodeLinkRows(
@@ -51,7 +49,7 @@ export function nodeLinkRows(
     row(context, 'Logical_Router_Port', owner, 'external', routerPort, router),
     row(context, 'Logical_Switch_Port', owner, 'link', switchPort, logicalSwitch),
     row(context, 'Logical_Switch_Port', owner, 'link/node', nodePort, logicalSwitch),
-    ...families.map((family) => {
+    ...bothFamilies.map((family) => {
       const columns = { ip_prefix: everything[family], nexthop: linkEnds[family].node, policy: 'dst-ip' };
       return row(context, 'Logical_Router_Static_Route', owner, `link/${family}`, columns, router);
     }),

@@ -4,7 +4,7 @@
  */
 
 import type { Inputs } from '../../model/facts.ts';
-import { familyOf } from '../../net/address.ts';
+import { bothFamilies, familyOf } from '../../net/address.ts';
 import { domainNameSetOf, expiredNameSetOf } from '../../northbound/domain-name-matches.ts';
 import { groupName, map, type Northbound, row } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
@@ -19,7 +19,7 @@ export const domainNameRows = (context: Northbound, world: World<Inputs>): reado
       { part: 'expired', setOf: expiredNameSetOf, addresses: world.derive(expiredAddresses, name) },
     ];
     return sets.flatMap(({ part, setOf, addresses }) =>
-      (['ipv4', 'ipv6'] as const).map((family) =>
+      bothFamilies.map((family) =>
         row(context, 'Address_Set', 'NetworkConfig/default', `${part}/${name}/${family}`, {
           name: groupName(setOf(context, name, family)),
           addresses: new Set(addresses.filter((address) => familyOf(address) === family)),

@@ -5,7 +5,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { placeAmong } from '../../model/spread.ts';
-import { formatAddress, parseAddress } from '../../net/address.ts';
+import { bothFamilies, formatAddress, parseAddress } from '../../net/address.ts';
 import { isInRanges } from '../../net/cidr.ts';
 import { onNode, switchesOf } from '../../northbound/nodes.ts';
 import { observed } from '../../northbound/observed.ts';
@@ -55,7 +55,7 @@ export function northbound(context: Northbound, world: World<Inputs>, vpc: strin
  * because the source is a node-local destination for the reply. If the admin has taken the address out of `nodeLocalCidrs`, it gets no exemption.
  */
 function meshProbes(world: World<Inputs>, vpc: string): string | undefined {
-  const sources = (['ipv4', 'ipv6'] as const)
+  const sources = bothFamilies
     .filter((family) => joinCidrsOf(world, vpc).some((cidr) => cidr.family === family))
     .filter((family) => isInRanges(world.derive(nodeLocalRanges, vpc), istioProbeSources[family]))
     .map((family) => `${ipOf(family)}.src == ${istioProbeSources[family]}`);
@@ -71,7 +71,7 @@ const fromOwnNode: Derivation<Inputs, string | undefined, [node: string, vpc: st
     const addresses = [...(attachment.addresses ?? []), ...(world.get('Node', node)?.internalAddresses ?? [])].flatMap(
       (text) => parseAddress(text) ?? [],
     );
-    const sources = (['ipv4', 'ipv6'] as const).flatMap((family) => {
+    const sources = bothFamilies.flatMap((family) => {
       const own = addresses.filter((address) => address.family === family).map(formatAddress);
       return own.length === 0 ? [] : [`${ipOf(family)}.src == {${own.join(', ')}}`];
     });

@@ -6,6 +6,7 @@
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { Family } from '../../net/address.ts';
+import { bothFamilies } from '../../net/address.ts';
 import { everything, formatCidr } from '../../net/cidr.ts';
 import { platformLinkAddresses } from '../../net/internal-ranges.ts';
 import { linkLocalOf, macOf } from '../../net/mac.ts';
@@ -42,8 +43,6 @@ import { platformPriority, routerPriority } from '../../topology/egress/prioriti
 import { routerNodes } from '../../topology/platform-access/clients.ts';
 import { platformRanges, platformVpcs } from '../../topology/platform-access/ranges.ts';
 
-const families = ['ipv4', 'ipv6'] as const;
-
 /** The rows. */
 export function northbound(context: Northbound, world: World<Inputs>): Translation {
   const ranges = world.derive(platformVpcs, '').flatMap((vpc) => world.derive(platformRanges, vpc));
@@ -51,7 +50,7 @@ export function northbound(context: Northbound, world: World<Inputs>): Translati
   const gateway = configOf(world) && joinNetworkOf(world, world.get('Vpc', defaultName)!)?.gateways[0];
   if (!gateway) return { resolved: false, output: nothing };
   const rows = [
-    ...families.map((family) => {
+    ...bothFamilies.map((family) => {
       // Every node has a flow for each entry of the set.
       const columns = { name: tenantSet(context, family), addresses: new Set(asMasked(ranges, family)) };
       return row(context, 'Address_Set', owner, family, columns);
@@ -107,7 +106,7 @@ function nodeRows(context: Northbound, world: World<Inputs>, node: string, joinM
   return [
     row(context, 'Logical_Router', owner, node, { name, options: map({ chassis: world.derive(chassisOfNode, node) }) }),
     ...portPair(context, owner, name, { router, logicalSwitch: joinSwitchOf(context, defaultName) }, { mac }),
-    ...families.map((family) => {
+    ...bothFamilies.map((family) => {
       const columns = {
         ip_prefix: formatCidr(everything(family)),
         nexthop: linkLocalOf(joinMac),

@@ -7,7 +7,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { familyOf } from '../../net/address.ts';
-import { formatCidr, parseCidr } from '../../net/cidr.ts';
+import { formatCidr, parseCidrs } from '../../net/cidr.ts';
 import { physicalPortName } from '../../northbound/names.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
 import {
@@ -108,7 +108,7 @@ function sourceRows(
   addresses: readonly string[],
 ): readonly Row[] {
   if (sourceRanges.length === 0) return [];
-  const cidrs = sourceRanges.flatMap((text) => parseCidr(text) ?? []);
+  const cidrs = parseCidrs(sourceRanges);
   return addresses.flatMap((address) => {
     const family = familyOf(address)!;
     const ip = ipOf(family);

@@ -1,5 +1,6 @@
 /** A Subnet that is stretched by EVPN (ovn-nb(5), Logical_Switch, `other_config:dynamic-routing-vni`). */
 import type { Inputs } from '../../model/facts.ts';
+import { bothFamilies } from '../../net/address.ts';
 import { cidrsOf, formatCidr, parseEitherWay } from '../../net/cidr.ts';
 import { evpnDevices } from '../../net/evpn.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
@@ -26,7 +27,7 @@ export function evpnConfig(world: World<Inputs>, name: string): ReadonlyMap<stri
 export function evpnRows(context: Northbound, world: World<Inputs>, { meta, spec }: Inputs['Subnet']): readonly Row[] {
   if (world.derive(stretchOf, meta.name).vni === undefined) return [];
   const hosts = (spec.excludes ?? []).flatMap((text) => parseEitherWay(text) ?? []).flatMap(cidrsOf);
-  return (['ipv4', 'ipv6'] as const).flatMap((family) => {
+  return bothFamilies.flatMap((family) => {
     const own = hosts.filter((each) => each.family === family).map(formatCidr);
     if (own.length === 0) return [];
     const match = `${ipOf(family)}.src == {${own.join(', ')}}`;

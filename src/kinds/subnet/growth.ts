@@ -6,7 +6,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfSubnet } from '../../model/indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { parseAddress } from '../../net/address.ts';
-import { type Cidr, contains, formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, contains, formatCidr, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { neighbourFinding } from '../../topology/addressing/subnets.ts';
 import { overlapWithVpc } from '../../topology/egress/gateways.ts';
@@ -67,8 +67,7 @@ function peerInTheWay(world: World<Inputs>, subnet: Inputs['Subnet'], { from, ra
     if (from && !reached.some((each) => overlaps(each, from))) continue;
     const { spec } = world.get('VpcPeering', peering)!;
     const field = spec.vpc === vpc ? 'cidrs' : 'peerCidrs';
-    const offers = (spec[field] ?? [text])
-      .flatMap((each) => parseCidr(each) ?? [])
+    const offers = parseCidrs(spec[field] ?? [text])
       .filter((each) => overlaps(each, range) && (!from || each.prefix < from.prefix || !overlaps(each, from)))
       .map((each) => (each.prefix > range.prefix ? each : range));
     const known = [

@@ -2,7 +2,7 @@
  * `loadBalancerSourceRanges` for the pods of a Subnet: drops what those outside of the ranges send to a load balancer's
  * address, which OVN's load balancers would answer. For senders outside of the cluster the nodes do the same.
  */
-import { formatCidr, parseCidr, without } from '../../net/cidr.ts';
+import { formatCidr, parseCidrs, without } from '../../net/cidr.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
 import { ipOf, type Northbound, row, switchOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
@@ -18,7 +18,7 @@ export function sourceRangeRows(
 ): readonly Row[] {
   return services.flatMap(({ service, family, sources, addresses, ports }) => {
     const cidr = families.find((each) => each.family === family)?.cidr;
-    const allowed = sources.flatMap((text) => parseCidr(text) ?? []);
+    const allowed = parseCidrs(sources);
     const refused = cidr ? without(cidr, allowed).map(formatCidr) : [];
     if (refused.length === 0) return [];
     const ip = ipOf(family);

@@ -4,7 +4,7 @@
  */
 import type { Inputs } from '../../model/facts.ts';
 import { borderName, borderPortName } from '../../model/port-names.ts';
-import { type Family, parseAddress } from '../../net/address.ts';
+import { bothFamilies, type Family, parseAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr } from '../../net/cidr.ts';
 import { borderAddress } from '../../net/cluster-link.ts';
 import { macOf } from '../../net/mac.ts';
@@ -16,8 +16,6 @@ import { type ClusterLink, clusterLink, groupMembers } from '../../topology/clus
 import { borderRouterPriority } from '../../topology/egress/priorities.ts';
 import { remotePeeringRules } from '../../topology/egress-table/peering-rules.ts';
 import type { RemotePeering } from '../../topology/peerings/remote.ts';
-
-const families = ['ipv4', 'ipv6'] as const;
 
 /** `HA_Chassis.priority` of the first node; each further one has one less. */
 const FIRST = 100;
@@ -42,7 +40,7 @@ export function borderRows(context: Northbound, world: World<Inputs>, peering: R
     ...routes,
     ...egressTableRows(context, owner, peering.vpc, remotePeeringRules(world, peering)),
     ...portRows(context, link),
-    ...families.flatMap((family) => forwardingRows(context, link, family)),
+    ...bothFamilies.flatMap((family) => forwardingRows(context, link, family)),
     ...switchRows(context, peering),
     ...groupRows(context, world, peering),
   ];

@@ -2,7 +2,7 @@
 import { apiVersion, type Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { type Finding, verdict } from '../../model/verdict.ts';
-import { type Cidr, formatCidr, overlaps, parseCidr, without } from '../../net/cidr.ts';
+import { type Cidr, formatCidr, overlaps, parseCidrs, without } from '../../net/cidr.ts';
 import { linkPorts } from '../../net/cluster-link.ts';
 import type { World } from '../../store/store.ts';
 import { borderFinding } from '../../topology/clusters/border-nodes.ts';
@@ -45,7 +45,7 @@ export function linkReady(world: World<Inputs>, peering: RemotePeering, unknownR
   const down = borderFinding(world, peering.cluster) ?? linkFinding(world, link);
   if (down) return verdict('Ready', down);
   const { vpc, peer, cluster, cidrs, peerCidrs, leftOut } = peering;
-  const [theirs, accepted] = [parsed(link.mirror.cidrs), parsed(link.mirror.peerCidrs)];
+  const [theirs, accepted] = [parseCidrs(link.mirror.cidrs), parseCidrs(link.mirror.peerCidrs)];
   const [unreached] = cidrs.flatMap((range) => without(range, accepted));
   const [unasked] = theirs.flatMap((range) => without(range, peerCidrs));
   const message = [
@@ -65,8 +65,6 @@ export function linkReady(world: World<Inputs>, peering: RemotePeering, unknownR
   const isEmpty = !meet(cidrs, accepted) || !meet(peerCidrs, theirs);
   return verdict(isEmpty ? 'NothingToReach' : message === undefined ? 'Ready' : 'PartlyReachable', undefined, message);
 }
-
-const parsed = (texts: readonly string[]): readonly Cidr[] => texts.flatMap((text) => parseCidr(text) ?? []);
 
 function lackOfConsent(world: World<Inputs>, { name, vpc, peer, cluster, cidrs }: RemotePeering): Finding {
   const other = world.derive(remote, cluster);

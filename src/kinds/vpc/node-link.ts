@@ -5,7 +5,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { linkPortName } from '../../model/port-names.ts';
-import { parseAddress } from '../../net/address.ts';
+import { bothFamilies, parseAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { internalRanges, linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
@@ -18,8 +18,6 @@ import type { World } from '../../store/store.ts';
 import { linkNetworks } from '../../topology/services/cluster-services.ts';
 import { dnsQueryRows } from './dns-queries.ts';
 
-const families = ['ipv4', 'ipv6'] as const;
-
 /** The rows; none without a link. */
 export function linkRows(context: Northbound, world: World<Inputs>, vpc: string): readonly Row[] {
   const networks = linkNetworks(world, vpc);
@@ -27,7 +25,7 @@ export function linkRows(context: Northbound, world: World<Inputs>, vpc: string)
   const owner = `Vpc/${vpc}`;
   const router = routerOf(context, vpc);
   const logicalSwitch = uuidOf(context, 'Logical_Switch', owner, 'link');
-  const end = (side: 'router' | 'node') => families.map((family) => linkEnds[family][side]);
+  const end = (side: 'router' | 'node') => bothFamilies.map((family) => linkEnds[family][side]);
   const macOfEnd = (side: 'router' | 'node') => macOf(parseAddress(linkEnds.ipv4[side])!);
   return [
     row(context, 'Logical_Switch', owner, 'link', { name: linkSwitchName(vpc) }),
@@ -66,12 +64,14 @@ export function linkRows(context: Northbound, world: World<Inputs>, vpc: string)
         mac: macOfEnd('router'),
         ...sizeCheckTowardsNodes(world, vpc),
         networks: new Set(
-          families.map((family) => `${linkEnds[family].router}/${parseCidr(internalRanges.nodeLink[family])!.prefix}`),
+          bothFamilies.map(
+            (family) => `${linkEnds[family].router}/${parseCidr(internalRanges.nodeLink[family])!.prefix}`,
+          ),
         ),
       },
       router,
     ),
-    ...networks.slice(families.length).map((network) => {
+    ...networks.slice(bothFamilies.length).map((network) => {
       const columns = { ip_prefix: network, nexthop: linkEnds[familyOfText(network)].node, policy: 'dst-ip' };
       return row(context, 'Logical_Router_Static_Route', owner, `link/${network}`, columns, router);
     }),

@@ -3,6 +3,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import { entriesFor, entriesOf } from '../../model/service-entries.ts';
+import { bothFamilies } from '../../net/address.ts';
 import { isWithin } from '../../net/cidr.ts';
 import { clientAliasRanges, sharedRelayAddresses } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
@@ -16,8 +17,6 @@ import type { World } from '../../store/store.ts';
 import { serviceLinkPorts } from '../../topology/addressing/service-links.ts';
 import { clientSelectorsOf, selectedClients } from '../../topology/addressing/shared-clients.ts';
 import { clientsOfVpc, sharedRelays } from '../../topology/services/shared-services.ts';
-
-const families = ['ipv4', 'ipv6'] as const;
 
 /** The rows of a Vpc that can share Services. */
 export function sharingRows(
@@ -42,7 +41,7 @@ function admissionRows(context: Northbound, world: World<Inputs>, vpc: string, l
     [...world.derive(sharedRelays, vpc)].flatMap(([key, relays]) =>
       clientSelectorsOf(entriesFor(world, vpc, 'sharedServices', key)).includes(selector) ? relays : [],
     );
-  return families.flatMap((family) => {
+  return bothFamilies.flatMap((family) => {
     const toRelays = `${ipOf(family)}.dst == ${sharedRelayAddresses[family]}`;
     const admitted = selectors.flatMap((selector) => {
       // If all Services have the same clients, the ACL need not change with the endpoints.
@@ -69,7 +68,7 @@ function aliasRoutes(context: Northbound, world: World<Inputs>, vpc: string): re
     .get('Vpc', vpc)
     ?.spec.staticRoutes?.some(
       ({ destination }) =>
-        destination === undefined || families.some((family) => isWithin(destination, clientAliasRanges[family])),
+        destination === undefined || bothFamilies.some((family) => isWithin(destination, clientAliasRanges[family])),
     );
   return (isContested ? world.derive(clientsOfVpc, vpc) : []).flatMap(({ node, family, alias }) => {
     const nexthop = world.derive(serviceLinkPorts, vpc).get(node)?.[family];

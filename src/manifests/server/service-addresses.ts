@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { familyName, formatAddress } from '../../net/address.ts';
-import { type Cidr, isInRanges, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, isInRanges, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { ManifestObject } from './kinds.ts';
 import type { Mistakes } from './mistakes.ts';
 import {
@@ -100,7 +100,7 @@ export class ServiceAddresses {
   #ports = 0;
 
   constructor(ranges: readonly string[]) {
-    this.#ranges = ranges.flatMap((text) => parseCidr(text) ?? []);
+    this.#ranges = parseCidrs(ranges);
   }
 
   /** Notes what a Service has, instead of what it had. */

@@ -1,5 +1,6 @@
 /** Cilium's pools, policies and annotations as objects of Subnetes. */
 import type { LabelSelector } from '../../api/index.ts';
+import { bothFamilies } from '../../net/address.ts';
 import { parseCidr, parseRange, type Range } from '../../net/cidr.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import type { Field, Source } from '../field.ts';
@@ -116,7 +117,7 @@ function clusterPool(migration: Migration, others: readonly PodPool[]): readonly
   if (!source) return [];
   const data = source.at('data');
   if (!['', 'cluster-pool'].includes(data.at('ipam').peek) || others.some(({ name }) => name === 'default')) return [];
-  const cidrs = ['ipv4', 'ipv6']
+  const cidrs = bothFamilies
     .filter((family) => data.at(`enable-${family}`).peek !== 'false')
     .flatMap((family) => data.at(`cluster-pool-${family}-cidr`).peek.split(/[\s,]+/))
     .map(networkOf)
@@ -128,7 +129,7 @@ function clusterPool(migration: Migration, others: readonly PodPool[]): readonly
 
 function podPoolOf(source: Source): readonly PodPool[] {
   const { spec, name } = source;
-  const cidrs = ['ipv4', 'ipv6'].flatMap((family) => {
+  const cidrs = bothFamilies.flatMap((family) => {
     spec.at(family).without('Subnetes gives each pod an address of the whole range.', 'maskSize');
     const items = spec.at(family, 'cidrs').items();
     return items.filter(({ peek }) => parseCidr(networkOf(peek))).map((item) => networkOf(item.text()));

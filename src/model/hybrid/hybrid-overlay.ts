@@ -1,7 +1,7 @@
 /** The hybrid overlay as it is in effect. Rows and agents follow the status, so both change together and at most once a second. */
 import { defaultName, type HybridOverlayPeer } from '../../api/index.ts';
 import { parseAddress } from '../../net/address.ts';
-import { type Cidr, networkOfOne, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, networkOfOne, parseCidrs } from '../../net/cidr.ts';
 import { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import { tunnelPorts } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -46,7 +46,7 @@ export const peerRanges: Derivation<Inputs, readonly PeerRange[]> = {
   name: 'peerRanges',
   compute: (world) =>
     (world.derive(hybridState, '')?.peers ?? [])
-      .flatMap((peer) => peer.cidrs.flatMap((text) => parseCidr(text) ?? []).map((range) => ({ range, peer })))
+      .flatMap((peer) => parseCidrs(peer.cidrs).map((range) => ({ range, peer })))
       .sort((a, b) => (a.range.first < b.range.first ? -1 : 1)),
 };
 

@@ -2,6 +2,7 @@
 
 import { chain, quoted } from '../../kernel/nft.ts';
 import { forwarding, type KernelObject, link, route, sysctl, table } from '../../kernel/objects.ts';
+import { bothFamilies } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import type { AgentInputs } from '../facts.ts';
 import { flowDevices } from '../mirrors/flow-copies.ts';
@@ -32,7 +33,7 @@ export function attachmentObjects(attachment: NodeAttachment): readonly KernelOb
     ...besidePods.map((own) => sysctl(`net/ipv4/conf/${own}/rp_filter`, 2)),
     sysctl(`net/ipv6/conf/${device}/accept_ra`, 0),
     sysctl(`net/ipv6/conf/${device}/disable_ipv6`, 0),
-    ...['ipv4', 'ipv6'].map((family) => sysctl(`net/${family}/neigh/${device}/mcast_resolicit`, neighbourProbes)),
+    ...bothFamilies.map((family) => sysctl(`net/${family}/neigh/${device}/mcast_resolicit`, neighbourProbes)),
     link({ name: device, mac, mtu, addresses: cidrs, createdBy }),
     ...routes.map(({ destination, gateway }) => route({ to: destination, via: gateway, device })),
   ];

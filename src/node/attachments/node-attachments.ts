@@ -7,7 +7,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import { hasFeature } from '../../model/role.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
-import { contains, formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
+import { contains, formatCidr, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { reportedChassis } from '../../topology/addressing/chassis-names.ts';
 import { attachedVpcs, configOf, joinNetworkOf } from '../../topology/addressing/join-network.ts';
@@ -97,7 +97,7 @@ export const nodeAttachments: Derivation<AgentInputs, readonly NodeAttachment[] 
 
 /** The interfaces that are connected to an IPv4 network with one of these pods. */
 function interfacesBeside(used: readonly HostNetwork[], pods: readonly string[]): readonly string[] {
-  const ranges = pods.flatMap((text) => parseCidr(text) ?? []).filter(({ family }) => family === 'ipv4');
+  const ranges = parseCidrs(pods).filter(({ family }) => family === 'ipv4');
   const beside = used.filter(({ use, range }) => use === 'Connected' && ranges.some((pod) => overlaps(range, pod)));
   return [...new Set(beside.flatMap((each) => each.interface ?? []))].sort();
 }

@@ -9,7 +9,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses, ipsOfSubnet, subnetsOfVpc } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
 import { bitsOf, formatAddress, parseAddress } from '../../net/address.ts';
-import { contains, parseCidr } from '../../net/cidr.ts';
+import { contains, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation } from '../../store/store.ts';
 import { nodeAddresses } from '../../topology/addressing/physical-nodes.ts';
 
@@ -24,9 +24,7 @@ export const physicalPodsFor: Derivation<Inputs, readonly string[], [node: strin
       .flatMap((key) => world.get('IP', key) ?? [])
       .filter((ip) => nodesOfIP(world, ip).includes(node))
       .flatMap(claimedAddresses);
-    const ranges = subnets.flatMap((name) =>
-      world.get('Subnet', name)!.spec.cidrs.flatMap((cidr) => parseCidr(cidr) ?? []),
-    );
+    const ranges = subnets.flatMap((name) => parseCidrs(world.get('Subnet', name)!.spec.cidrs));
     const endpoints = world
       .all('EndpointSlice')
       .flatMap((slice) => world.derive(podsOfSlice, slice))

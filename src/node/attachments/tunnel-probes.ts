@@ -4,7 +4,7 @@ import { hasTrait } from '../../api/reason-lookup.ts';
 import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import { compare } from '../../model/precedence.ts';
-import { familyOf } from '../../net/address.ts';
+import { bothFamilies, familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { type AgentInputs, local, type TunnelFacts } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
@@ -57,7 +57,7 @@ export function probeTarget(own: readonly NodeAttachment[], { status }: NodeNetw
   for (const { vpc, gateways, mtu: ownMtu } of own) {
     const addresses = status?.attachments?.find((each) => each.vpc === vpc)?.addresses ?? [];
     // IPv4 first: a node may lack IPv6 although it has an address.
-    for (const family of ['ipv4', 'ipv6'] as const) {
+    for (const family of bothFamilies) {
       const address = addresses.find((each) => familyOf(each) === family);
       if (address === undefined || !gateways.some((each) => familyOf(each) === family)) continue;
       const mtu = Math.min(ownMtu, status?.tunnel?.mtu ?? ownMtu);

@@ -4,6 +4,7 @@
  */
 import type { NetworkConfigBfd } from '../../api/index.ts';
 import type { Family } from '../../net/address.ts';
+import { familyOfText } from '../../net/text.ts';
 import { evpnMaps, inboundMap, lastResortMap, outboundMap } from './filters.ts';
 import { learnsFamily, type Neighbour, nameOfNeighbour, type Session, type Speaker } from './speaker.ts';
 
@@ -41,9 +42,7 @@ export function bgpdConfig(speaker: Speaker, prefixes: readonly string[], passwo
   const filters = sessions.flatMap(({ maps }) => maps).flatMap(({ inbound, outbound }) => [inbound, outbound]);
   const familyLines = (family: Family | 'evpn'): readonly string[] => [
     ` address-family ${family === 'evpn' ? 'l2vpn evpn' : `${family} unicast`}`,
-    ...prefixes
-      .filter((prefix) => (prefix.includes(':') ? 'ipv6' : 'ipv4') === family)
-      .map((prefix) => `  network ${prefix}`),
+    ...prefixes.filter((prefix) => familyOfText(prefix) === family).map((prefix) => `  network ${prefix}`),
     ...sessions.flatMap(({ name, session, maps }) =>
       maps
         .filter((each) => each.family === family)

@@ -3,6 +3,7 @@
 import { learntRoutesTable, learntRulePriorities } from '../../kernel/marks.ts';
 import { chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type KernelObject, type Rule, table } from '../../kernel/objects.ts';
+import { bothFamilies } from '../../net/address.ts';
 import { type Cidr, formatCidr, outermost } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { offersOf } from '../../topology/bgp/prefixes.ts';
@@ -10,8 +11,6 @@ import { nodeAttachments } from '../attachments/node-attachments.ts';
 import type { AgentInputs } from '../facts.ts';
 import { routedDevices } from '../routed/uplinks.ts';
 import { entriesOfSpeaker, learnsFamily, nodeSpeaker, type Speaker } from './speaker.ts';
-
-const families = ['ipv4', 'ipv6'] as const;
 
 /** Nothing without a BGPPeer. */
 export function bgpKernel(
@@ -41,7 +40,7 @@ function loopGuard(
   const single = entries.flatMap((entry) => (entry.cidr === undefined ? [] : offersOf(world, entry)));
   const fromOutside = interfaces.length === 0 ? '' : `iifname != ${quoted(interfaces)} `;
   const rulesFor = (networks: readonly Cidr[]): readonly string[] =>
-    families.flatMap((family) => {
+    bothFamilies.flatMap((family) => {
       const texts = [...new Set(networks.filter((each) => each.family === family).map(formatCidr))].sort();
       return texts.length === 0 ? [] : [`${fromOutside}${ipOf(family)} daddr ${set(texts)} goto unserved`];
     });
@@ -60,7 +59,7 @@ function loopGuard(
 /** What comes in through these interfaces follows the node's own routes except its default, and then the learnt ones. */
 export function learntRules({ sessions }: Speaker, interfaces: readonly string[]): readonly Rule[] {
   const { own, learnt } = learntRulePriorities;
-  return families
+  return bothFamilies
     .filter((family) => sessions.some((session) => learnsFamily(session, family)))
     .flatMap((family) =>
       interfaces.flatMap((from): readonly Rule[] => [

@@ -3,8 +3,8 @@
 import { createHash } from 'node:crypto';
 import type { BGPRouter, NetworkConfigBfd } from '../../api/index.ts';
 import type { Finding } from '../../model/verdict.ts';
-import { type Family, familyName, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
-import { type Cidr, parseCidr } from '../../net/cidr.ts';
+import { bothFamilies, type Family, familyName, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
+import { type Cidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import { type Entry, entriesInForce } from '../../topology/bgp/announcements.ts';
@@ -73,7 +73,7 @@ export const nodeSpeaker: Derivation<AgentInputs, Speaker | undefined> = {
       asn: peers.asn,
       routerId: routerIdOf(world, node),
       sessions,
-      own: [...new Set([...own, ...(config?.serviceCidrs ?? [])])].flatMap((text) => parseCidr(text) ?? []),
+      own: parseCidrs([...new Set([...own, ...(config?.serviceCidrs ?? [])])]),
       ...(config && sessions.some(({ hasBfd }) => hasBfd) ? { bfd: config.bfd } : {}),
     };
   },
@@ -98,10 +98,10 @@ function sessionOf(
     passwordKey: spec.passwordKey,
     hasBfd: spec.bfd === 'Enabled',
     holdSeconds: spec.holdSeconds,
-    families: family ? [family] : (['ipv4', 'ipv6'] as const),
+    families: family ? [family] : bothFamilies,
     entries: world.derive(entriesInForce, peer),
-    learn: (spec.learn ?? []).flatMap((text) => parseCidr(text) ?? []),
-    learnExactly: (spec.learnExactly ?? []).flatMap((text) => parseCidr(text) ?? []),
+    learn: parseCidrs(spec.learn),
+    learnExactly: parseCidrs(spec.learnExactly),
     maxLearnt: spec.maxLearnt ?? DEFAULT_MAX_LEARNT,
   };
   if (name !== undefined && holder) return { ...common, finding: routerTaken(node, name, holder.peer) };

@@ -2,7 +2,7 @@
 import { borderDevice } from '../../kernel/marks.ts';
 import { chain, ipOf, set } from '../../kernel/nft.ts';
 import { type KernelObject, link, sysctl, type Table, table } from '../../kernel/objects.ts';
-import { familyOf } from '../../net/address.ts';
+import { bothFamilies, familyOf } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { innerRange, linkOverhead, linkPorts } from '../../net/cluster-link.ts';
 import type { World } from '../../store/store.ts';
@@ -36,7 +36,7 @@ const clearGuard = (addresses: readonly string[]): Table =>
     chain(
       'forward',
       'type filter hook forward priority raw; policy accept;',
-      (['ipv4', 'ipv6'] as const).flatMap((family) => {
+      bothFamilies.flatMap((family) => {
         const own = addresses.filter((address) => familyOf(address) === family);
         return own.length === 0 ? [] : [`${ipOf(family)} daddr ${set(own)} udp dport ${linkPorts.clear} drop`];
       }),

@@ -3,13 +3,13 @@
 import type { Connection } from '../../kernel/connections.ts';
 import { balancedServices, egressesOfGateway, ipsByGateway, subnetsOfGateway } from '../../model/indexes.ts';
 import { familyOf } from '../../net/address.ts';
-import { type Cidr, isInRanges, without } from '../../net/cidr.ts';
+import { type Cidr, isInRanges, parseCidrs, without } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { type SnatRule, snatRule, sourceUnder } from '../../topology/egress/snat.ts';
 import { forwardedByHop } from '../../topology/peerings/forwarding.ts';
 import { endpointsOfService } from '../../topology/services/services.ts';
 import { type AgentInputs, type GatewayPlace, local } from '../facts.ts';
-import { rangesOf, type SnatRules } from './stale-snat.ts';
+import type { SnatRules } from './stale-snat.ts';
 
 /** The rule of one Egress or Subnet. */
 interface Rule extends SnatRule {
@@ -57,16 +57,16 @@ function snatOf(world: World<AgentInputs>, gateway: GatewayPlace): GatewaySnat {
     subnets: world.list(subnetsOfGateway, gateway.name).flatMap((name) => {
       const { cidrs, egress } = world.get('Subnet', name)!.spec;
       const rule = { kind: 'Subnet', name, ...snatRule(egress, gateway.addresses) } as const;
-      const own = rangesOf(cidrs);
+      const own = parseCidrs(cidrs);
       const hosts = [...world.derive(forwardedByHop, gateway.vpc)].filter(([hop]) => isInRanges(own, hop));
-      const outside = rangesOf(world.get('Subnet', gateway.subnet)?.spec.cidrs);
+      const outside = parseCidrs(world.get('Subnet', gateway.subnet)?.spec.cidrs);
       return [
         { ...rule, cidrs: own },
         // The hosts behind the Subnet's pods have no exceptions.
         {
           ...rule,
           exceptions: [],
-          cidrs: hosts.flatMap(([, networks]) => rangesOf(networks)).flatMap((range) => without(range, outside)),
+          cidrs: hosts.flatMap(([, networks]) => parseCidrs(networks)).flatMap((range) => without(range, outside)),
         },
       ];
     }),

@@ -3,7 +3,7 @@
  * so a flow that never pauses keeps its address through every edit.
  */
 import type { Connection } from '../../kernel/connections.ts';
-import { type Cidr, isInRanges, parseCidr } from '../../net/cidr.ts';
+import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { NodeEgress } from '../egress/node-egress.ts';
 
 /** Stands for whichever address of the node the kernel chooses. */
@@ -32,17 +32,13 @@ export function isOutdated({ original, reply }: Connection, rules: SnatRules, ea
   return (newSource(original.destination, original.source) ?? original.destination) !== original.destination;
 }
 
-/** Networks from their texts. */
-export const rangesOf = (texts: readonly string[] = []): readonly Cidr[] =>
-  texts.flatMap((text) => parseCidr(text) ?? []);
-
 /** The rules by which a node masquerades pods (src/node/egress/kernel.ts). */
 export function nodeSnatRules({ families }: NodeEgress, ownAddresses: readonly string[]): SnatRules {
-  const known = rangesOf(families.flatMap((family) => family.known));
-  const withSnat = rangesOf(families.flatMap((family) => family.masqueraded));
+  const known = parseCidrs(families.flatMap((family) => family.known));
+  const withSnat = parseCidrs(families.flatMap((family) => family.masqueraded));
   const exceptions = families
     .flatMap((family) => family.exceptions)
-    .map(({ sources, destinations }) => ({ sources: rangesOf(sources), destinations: rangesOf(destinations) }));
+    .map(({ sources, destinations }) => ({ sources: parseCidrs(sources), destinations: parseCidrs(destinations) }));
   return (pod, peer) => {
     if (!isInRanges(known, pod) || isInRanges(known, peer) || ownAddresses.includes(peer)) return undefined;
     const isExcepted = exceptions.some(

@@ -5,7 +5,7 @@
 import { chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import { hasFeature } from '../../model/role.ts';
-import { familyOf } from '../../net/address.ts';
+import { bothFamilies, familyOf } from '../../net/address.ts';
 import { formatCidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
 import { relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
 import type { World } from '../../store/store.ts';
@@ -30,7 +30,7 @@ export function forgedTunnelRules(
   if (own !== undefined && !known.includes(own))
     return [`${toPorts} iifname ${quoted(interfaces)} drop`, `${toPorts} ct status dnat drop`];
   // OVN takes what pods send to a Node's address there itself, with their own addresses. That leaves Services with such an endpoint.
-  return (['ipv4', 'ipv6'] as const).flatMap((family) => {
+  return bothFamilies.flatMap((family) => {
     const addresses = known.filter((address) => familyOf(address) === family);
     return addresses.length === 0 ? [] : [`${toPorts} ct status dnat ${ipOf(family)} daddr ${set(addresses)} drop`];
   });
@@ -63,7 +63,7 @@ export function foreignPodsKernel(
   const toPorts = `udp dport ${set(ports.map(String))}`;
   const known = world.derive(addressesOfNodes, '');
   const own = tunnelAddressOf(world, node);
-  const destinations = (['ipv4', 'ipv6'] as const).flatMap((family) => {
+  const destinations = bothFamilies.flatMap((family) => {
     const addresses = known.filter((address) => familyOf(address) === family);
     const nodes = addresses.length === 0 ? [] : [`${ipOf(family)} daddr ${set(addresses)}`];
     if (own === undefined || known.includes(own) || familyOf(own) !== family) return nodes;

@@ -2,7 +2,8 @@
 import { isMarked, unmark } from '../../kernel/hidden-mark.ts';
 import { chain, ipOf, set } from '../../kernel/nft.ts';
 import type { Family } from '../../net/address.ts';
-import { formatCidr, parseCidr } from '../../net/cidr.ts';
+import { bothFamilies } from '../../net/address.ts';
+import { formatCidr, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
 import { forwardingAddress } from '../../topology/addressing/enforcement.ts';
@@ -25,7 +26,7 @@ export function forwardedClientChains(world: World<AgentInputs>, node: string): 
   const guards: string[] = [];
   const checks: string[] = [];
   for (const { vpc, interface: device, cidrs } of world.derive(nodeAttachments, node) ?? []) {
-    const ranges = (world.get('Vpc', vpc)?.forwardedCidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
+    const ranges = parseCidrs(world.get('Vpc', vpc)?.forwardedCidrs);
     for (const cidr of cidrs) {
       const [own = ''] = cidr.split('/');
       const second = forwardingAddress(ranges, own);
@@ -66,7 +67,7 @@ export function forwardedClientChains(world: World<AgentInputs>, node: string): 
   }
   if (hiding.length === 0) return [];
   return [
-    ...(['ipv4', 'ipv6'] as const).map(masqueradedSet),
+    ...bothFamilies.map(masqueradedSet),
     ...chain('guard-forwarded', 'type filter hook forward priority -10; policy accept;', guards),
     // Before the tables of node links and of Services, which would masquerade.
     ...chain('hide-forwarded', 'type nat hook postrouting priority 85; policy accept;', hiding),

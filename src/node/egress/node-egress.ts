@@ -5,8 +5,8 @@ import type { Inputs } from '../../model/facts.ts';
 import { hybridState, peerRanges } from '../../model/hybrid/hybrid-overlay.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
-import { type Family, formatAddress } from '../../net/address.ts';
-import { type Cidr, formatCidr, outermost, parseCidr } from '../../net/cidr.ts';
+import { bothFamilies, type Family, formatAddress } from '../../net/address.ts';
+import { type Cidr, formatCidr, outermost, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf, hasNodePorts, joinNetworkOf } from '../../topology/addressing/join-network.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
@@ -47,12 +47,12 @@ export const nodeEgress: Derivation<Inputs, NodeEgress | undefined> = {
     const attachments = world.derive(nodeAttachments, node);
     if (!attachments) return undefined;
     const networks = attachments.flatMap(({ vpc }) => networksOf(world, vpc));
-    const services = (configOf(world)?.spec.serviceCidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
+    const services = parseCidrs(configOf(world)?.spec.serviceCidrs);
     const floating = attachments.flatMap(({ vpc }) => world.derive(floatingOnNode, node, vpc));
     return {
       interfaces: attachments.map((each) => each.interface).sort(),
-      families: (['ipv4', 'ipv6'] as const).map((family) =>
-        familyOf(
+      families: bothFamilies.map((family) =>
+        egressInFamily(
           family,
           networks.filter(({ cidr }) => cidr.family === family),
           services,
@@ -86,15 +86,13 @@ function networksOf(world: World<Inputs>, vpc: string): readonly Network[] {
     const subnet = world.get('Subnet', name);
     if (!subnet || (!subnet.accepted && !subnet.programmed)) return [];
     const { snat, snatExceptions = [] } = subnet.spec.egress;
-    const exceptions = snatExceptions.flatMap((text) => parseCidr(text) ?? []);
-    return subnet.spec.cidrs
-      .flatMap((text) => parseCidr(text) ?? [])
-      .map((cidr) => ({ cidr, snat: snat === 'Enabled', exceptions }));
+    const exceptions = parseCidrs(snatExceptions);
+    return parseCidrs(subnet.spec.cidrs).map((cidr) => ({ cidr, snat: snat === 'Enabled', exceptions }));
   });
   return [...join.map((cidr) => ({ cidr, snat: true, exceptions: [] })), ...subnets];
 }
 
-function familyOf(
+function egressInFamily(
   family: Family,
   networks: readonly Network[],
   services: readonly Cidr[],

@@ -10,7 +10,7 @@ import { claimedAddresses, subnetsOfVpc } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
 import { byService, entriesOf } from '../../model/service-shards.ts';
 import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
-import { contains, formatCidr, networkOfOne, outermost, overlaps, parseCidr } from '../../net/cidr.ts';
+import { contains, formatCidr, networkOfOne, outermost, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { nodeAddresses } from '../../topology/addressing/physical-nodes.ts';
@@ -65,9 +65,7 @@ function routesOfInterface(
     ...routed.filter((each) => !isDefault(each)),
     ...others.flatMap(({ spec }) => world.get('Subnet', spec.subnet)?.spec.cidrs ?? []),
   ];
-  const taken = [...elsewhere, ...(routes ?? []).map(({ destination }) => destination)].flatMap(
-    (text) => parseCidr(text) ?? [],
-  );
+  const taken = parseCidrs([...elsewhere, ...(routes ?? []).map(({ destination }) => destination)]);
   const isFree = ({ destination }: PodRoute): boolean =>
     !taken.some((range) => overlaps(range, parseCidr(destination)!));
   return (
@@ -177,7 +175,7 @@ const externalAddressesIn: Derivation<Inputs, readonly string[]> = {
 
 /** Floating addresses, and external addresses of Services, that lead to pods of a peered Vpc. These answer across the peering. */
 function externalAddressesAcross(world: World<Inputs>, { vpc, cidrs }: ReachedRanges): readonly string[] {
-  const ranges = cidrs.flatMap((text) => parseCidr(text) ?? []);
+  const ranges = parseCidrs(cidrs);
   const isReached = (text: string): boolean => {
     const address = parseAddress(text);
     return address !== undefined && ranges.some((range) => contains(range, address));

@@ -5,7 +5,7 @@
  */
 import { namesTable } from '../../kernel/marks.ts';
 import { cables, chain, ipOf, set } from '../../kernel/nft.ts';
-import { familyOf } from '../../net/address.ts';
+import { bothFamilies, familyOf } from '../../net/address.ts';
 import { bypassDscp } from '../../topology/services/dns-service.ts';
 
 /** What is led to the forwarder. */
@@ -20,7 +20,7 @@ export interface SteeredServer {
 
 /** The table, in one line: one transaction. */
 export function steeringRuleset({ addresses, ports, to }: SteeredServer): string {
-  const queries = (['ipv4', 'ipv6'] as const).flatMap((family) => {
+  const queries = bothFamilies.flatMap((family) => {
     const own = addresses.filter((address) => familyOf(address) === family);
     if (own.length === 0) return [];
     const dns = `meta l4proto { tcp, udp } th dport ${set(ports.map(String))}`;

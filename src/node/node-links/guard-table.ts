@@ -6,7 +6,7 @@
 import { ipOf, quoted, set, cables as usualCables } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import type { TableContent } from '../../kernel/table-content.ts';
-import { familyOf } from '../../net/address.ts';
+import { bothFamilies, familyOf } from '../../net/address.ts';
 import { hybridDevice } from '../../net/hybrid.ts';
 import type { BalancedPort } from './link-endpoints.ts';
 import type { LinkedPort, NodeLink } from './node-links.ts';
@@ -19,8 +19,6 @@ export interface GuardedLink extends Pick<NodeLink, 'devices' | 'egress' | 'bala
   /** Connections in each direction; `undefined` means no limit. */
   readonly limit: number | undefined;
 }
-
-const families = ['ipv4', 'ipv6'] as const;
 
 /**
  * The table. It has named parts, so the counts of connections survive its changes and a restart of the agent.
@@ -88,7 +86,7 @@ const endpointRules = ({ protocol, endpoints }: BalancedPort): readonly string[]
 
 function clusterServiceRules(ports: readonly LinkedPort[]): readonly string[] {
   const addresses = [...new Set(ports.map(({ address }) => address))];
-  return families.flatMap((family) => {
+  return bothFamilies.flatMap((family) => {
     const own = addresses.filter((address) => familyOf(address) === family);
     return own.length === 0 ? [] : [`ct original ${ipOf(family)} daddr ${set(own)} accept`];
   });

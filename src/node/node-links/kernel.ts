@@ -13,9 +13,10 @@ import {
 } from '../../kernel/objects.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import { gatewayLinkName, serviceLinkName } from '../../model/port-names.ts';
-import { type Family, parseAddress } from '../../net/address.ts';
+import { bothFamilies, parseAddress } from '../../net/address.ts';
 import { clientAliasRanges, linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
+import { familyOfText } from '../../net/text.ts';
 import type { World } from '../../store/store.ts';
 import { serviceLinkCidrs, serviceLinkRouter, sharingVpcs } from '../../topology/addressing/service-links.ts';
 import { everything } from '../../topology/egress/egress.ts';
@@ -109,15 +110,14 @@ const hasRelays = ({ exposed, shared }: ServiceLink): boolean => exposed.length 
 
 /** A route to one range of each family. */
 const routesTo = (ranges: CableEnd, via: CableEnd, device: string): readonly Route[] =>
-  (['ipv4', 'ipv6'] as const).map((family) => route({ to: ranges[family], via: via[family], device }));
+  bothFamilies.map((family) => route({ to: ranges[family], via: via[family], device }));
 
-const familyOf = (text: string): Family => (text.includes(':') ? 'ipv6' : 'ipv4');
 const cidrsOf = ({ ipv4, ipv6 }: CableEnd): readonly string[] => [`${ipv4}/30`, `${ipv6}/126`];
 
 /** A route to each address of these ports. */
 const hostRoutes = (ports: readonly Pick<LinkedPort, 'address'>[], via: CableEnd, device: string): readonly Route[] =>
   [...new Set(ports.map(({ address }) => address))].map((address) => {
-    const family = familyOf(address);
+    const family = familyOfText(address);
     return route({ to: `${address}/${family === 'ipv6' ? 128 : 32}`, via: via[family], device });
   });
 
@@ -140,7 +140,7 @@ export function nodeLinkObjects(
     addresses: cidrsOf(inVpc),
     // Without egress, exposed Services or chosen endpoints there is no default route: what the Vpc may not use can't leave.
     routes: [
-      ...networks.map((to) => route({ to, via: linkEnds[familyOf(to)].router, device: insideDevices.vpc })),
+      ...networks.map((to) => route({ to, via: linkEnds[familyOfText(to)].router, device: insideDevices.vpc })),
       ...hostRoutes(ports, cable.node, insideDevices.node),
       ...(egress || exposed || balanced ? routesTo(everything, cable.node, insideDevices.node) : []),
     ],

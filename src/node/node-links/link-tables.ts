@@ -4,7 +4,7 @@ import { unmark } from '../../kernel/hidden-mark.ts';
 import { chain, ipOf, set, cables as usualCables } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import type { Relay } from '../../model/relays.ts';
-import { type Family, familyOf, formatAddress } from '../../net/address.ts';
+import { bothFamilies, type Family, familyOf, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { clientAliasRanges, internalRanges, sharedRelayAddresses } from '../../net/internal-ranges.ts';
 import { firstProbeSourcePort } from '../../topology/addressing/service-links.ts';
@@ -16,8 +16,6 @@ import type { LinkEgress, LinkedPort, NodeLink, ServiceLink } from './node-links
 
 /** Interfaces in the namespace of a Vpc: towards its router, and the cable to the node. */
 export const insideDevices = { vpc: 'vpc', node: 'node' } as const;
-
-const families = ['ipv4', 'ipv6'] as const;
 
 /**
  * The source ports with which a private Vpc leaves its namespace. The node needs one of its own ports for each of these and each destination,
@@ -43,11 +41,11 @@ export function vpcTableOf({ ports, probes, egress, exposed = [], balanced = [] 
       ...probeRules(probes),
       ...balanced.flatMap(balancingRules).map((rule) => `iifname "${vpc}" ${rule}`),
       // Pods trust the link's own address, so a client that has lost its address to SNAT must not come this way.
-      ...families.flatMap((family) => relayRules(exposed, family, `!= ${internalRanges.nodeCables[family]}`)),
+      ...bothFamilies.flatMap((family) => relayRules(exposed, family, `!= ${internalRanges.nodeCables[family]}`)),
     ]),
     ...commonChains([
       ...(exposed.length > 0
-        ? families.map(
+        ? bothFamilies.map(
             (family) => `iifname "${node}" ${ipOf(family)} saddr != ${internalRanges.nodeCables[family]} return`,
           )
         : []),
@@ -71,7 +69,7 @@ const portRange = (field: RelayedList): string => `${relayPortRanges[field].firs
 /** Only protocols with ports or an identifier may leave: NAT could not keep the GRE or ESP packets of two Vpcs apart. */
 function egressRules({ sources, destinations }: LinkEgress): readonly string[] {
   const { vpc, node } = insideDevices;
-  const accepted = families.flatMap((family) => {
+  const accepted = bothFamilies.flatMap((family) => {
     const from = sources.filter((text) => parseCidr(text)?.family === family);
     const text = (value: bigint): string => formatAddress({ family, value });
     const to = destinations
@@ -110,7 +108,7 @@ function ruleIntoOvn(family: Family, sources: string): string {
 /** In the namespace of a service link, the node may open connections to the offered, probed and relay ports. The Vpc may only answer. */
 export function serviceTableOf({ offered, probes, exposed, shared, cable, tenants }: ServiceLink): Table {
   const { vpc, node } = insideDevices;
-  const relayed = families.flatMap((family) => [
+  const relayed = bothFamilies.flatMap((family) => [
     ...relayRules(exposed, family, set([cable.node[family], ...tenants.filter((each) => familyOf(each) === family)])),
     ...shared.flatMap(({ relays, clients }) => {
       const aliases = clients.filter((client) => client.family === family).map(({ alias }) => alias);
@@ -132,7 +130,7 @@ export function serviceTableOf({ offered, probes, exposed, shared, cable, tenant
     ...commonChains([
       ...tenants.map((address) => `${ipOf(familyOf(address)!)} saddr ${address} return`),
       // The clients of shared Services keep their aliases.
-      ...families.map((family) => `${ipOf(family)} saddr ${clientAliasRanges[family]} return`),
+      ...bothFamilies.map((family) => `${ipOf(family)} saddr ${clientAliasRanges[family]} return`),
       `ct status dnat meta l4proto 6 ct original proto-dst ${portRange('exposedServices')} masquerade to :1024-${firstProbeSourcePort - 1}`,
       `ct status dnat meta l4proto 6 masquerade to :${firstProbeSourcePort}-65535`,
     ]),
@@ -143,7 +141,7 @@ const acceptTranslated = `iifname "${insideDevices.node}" oifname "${insideDevic
 
 /** Translates each stand-in port back to the pod's address and port. */
 function probeRules(probes: NodeLink['probes']): readonly string[] {
-  return families.flatMap((family) => {
+  return bothFamilies.flatMap((family) => {
     const own = probes.filter(({ address }) => familyOf(address) === family);
     const elements = own.map(({ address, port, standIn }) => `${standIn} : ${address} . ${port}`);
     return own.length === 0
@@ -154,7 +152,7 @@ function probeRules(probes: NodeLink['probes']): readonly string[] {
 
 /** Rules that accept connections to these ports from one interface to another. */
 const acceptances = (ports: readonly LinkedPort[], from: string, to: string, verdict = 'accept'): readonly string[] =>
-  families.flatMap((family) => {
+  bothFamilies.flatMap((family) => {
     const own = ports
       .filter(({ address }) => familyOf(address) === family)
       .map(({ address, protocol, port }) => `${address} . ${protocol.toLowerCase()} . ${port}`);
@@ -182,7 +180,7 @@ export const missingLinksTableOf = (device: string, cables: string): Table =>
     chain(
       'forward',
       'type filter hook forward priority filter; policy accept;',
-      families.map(
+      bothFamilies.map(
         (family) =>
           `iifname "${device}" oifname != ${cables} ${toRelay('sharedServices', family)} ct direction original counter drop`,
       ),
@@ -204,7 +202,7 @@ function clientRules({
   device,
   clients,
 }: LocalClients): readonly { readonly forward: string; readonly snat: string }[] {
-  return families.flatMap((family) => {
+  return bothFamilies.flatMap((family) => {
     const aliases = new Map(
       clients.filter((client) => client.family === family).map(({ address, alias }) => [address, alias]),
     );
@@ -232,13 +230,13 @@ export const linksTableOf = (
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
       `oifname != ${cables} accept`,
       'ct state { established, related } accept',
-      ...families.map((family) => `${intoRelay('exposedServices', family, cables)} ct status dnat accept`),
+      ...bothFamilies.map((family) => `${intoRelay('exposedServices', family, cables)} ct status dnat accept`),
       ...clientRules(local).map(({ forward }) => forward),
       'drop',
     ]),
     ...chain('output', 'type filter hook output priority filter; policy accept;', [
       `oifname ${cables} ct status dnat accept`,
-      ...families.flatMap((family) => {
+      ...bothFamilies.flatMap((family) => {
         const own = [...new Set(offered.map(({ address }) => address))].filter((each) => familyOf(each) === family);
         return own.length === 0 ? [] : [`oifname ${cables} ${ipOf(family)} daddr ${set(own)} accept`];
       }),
@@ -246,13 +244,13 @@ export const linksTableOf = (
     ]),
     // Before the table of Services, whose translation would choose a new source port. The mark is that table's.
     ...chain('postrouting', 'type nat hook postrouting priority 90; policy accept;', [
-      ...families.map(
+      ...bothFamilies.map(
         (family) =>
           `${ipOf(family)} saddr ${internalRanges.nodeCables[family]} meta mark set meta mark & 0xffffbfff masquerade`,
       ),
       ...clientRules(local).map(({ snat }) => snat),
       // The table of Services has marked those clients of exposed Services that get SNAT.
-      ...families.map((family) => `meta iif != 0 ${intoRelay('exposedServices', family, cables)} return`),
+      ...bothFamilies.map((family) => `meta iif != 0 ${intoRelay('exposedServices', family, cables)} return`),
       `oifname ${cables} ${unmark} masquerade`,
     ]),
   ]);

@@ -2,13 +2,11 @@
 import { ourRoutingTables } from '../../kernel/marks.ts';
 import { chain, ipOf, set } from '../../kernel/nft.ts';
 import { type KernelObject, route, type Table, table } from '../../kernel/objects.ts';
-import { familyOf } from '../../net/address.ts';
+import { bothFamilies, familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { type AgentInputs, type KubeletGroup, local, type ProbeSteeringState } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
 import { type NodeLink, nodeLinks, serviceLinks } from './node-links.ts';
-
-const families = ['ipv4', 'ipv6'] as const;
 
 /** The node links that probes use. */
 export const probedLinks = (world: World<AgentInputs>, node: string): readonly NodeLink[] =>
@@ -31,7 +29,7 @@ export function probesKernel(
 
 /** The table for the probes of these links. */
 function probesTableOf(links: readonly Pick<NodeLink, 'cable' | 'probes'>[], group: KubeletGroup): Table {
-  const steered = families.flatMap((family) => {
+  const steered = bothFamilies.flatMap((family) => {
     const elements = links.flatMap(({ cable, probes }) =>
       probes
         .filter(({ address }) => familyOf(address) === family)
@@ -62,7 +60,7 @@ export function fallbackKernel(world: World<AgentInputs>, node: string): readonl
 /** The last default route, into this link. */
 export function fallbackObjects({ cable, devices }: NodeLink): readonly KernelObject[] {
   const table = ourRoutingTables.fallback;
-  return families.flatMap((family) => [
+  return bothFamilies.flatMap((family) => [
     route({ to: family === 'ipv4' ? '0.0.0.0/0' : '::/0', via: cable.link[family], device: devices.cable, table }),
     // After the main table (32766) and the default one (32767).
     { kind: 'Rule', family, priority: 32_800, table },

@@ -1,6 +1,6 @@
 /** A routed Gateway on a node without a BGP session is unreachable. The node then reports its uplink as down, and the Gateway moves. */
 import type { NodeNetworkProviderNetwork } from '../../api/index.ts';
-import { type Family, parseAddress } from '../../net/address.ts';
+import { bothFamilies, type Family, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { entriesInForce } from '../../topology/bgp/announcements.ts';
@@ -19,8 +19,6 @@ export interface Silence {
   /** How long that may last, in milliseconds. */
   readonly patienceMs: number;
 }
-
-const families = ['ipv4', 'ipv6'] as const;
 
 /** Routers keep the routes of a speaker that restarts for a minute. */
 const patience = { session: 10_000, speaker: 60_000 } as const;
@@ -41,7 +39,7 @@ export const silences: Derivation<AgentInputs, readonly Silence[] | undefined> =
       const up = sessions.filter(({ state }) => state === 'Established');
       if (up.length > 0) {
         const isIn = (some: typeof sessions, family: Family) => some.some((each) => carriesFamily(world, each, family));
-        const silent = families.filter((family) => isIn(sessions, family) && !isIn(up, family));
+        const silent = bothFamilies.filter((family) => isIn(sessions, family) && !isIn(up, family));
         const before = world.get('NodeNetwork', node)?.trafficFaults ?? [];
         const patienceMs = silent.some((family) => before.includes(sessionFaults[family])) ? 0 : patience.session;
         return silent.length === 0 ? [] : [{ network, families: silent, message: undefined, patienceMs }];

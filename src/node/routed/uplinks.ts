@@ -10,7 +10,7 @@ import { forwarding, type KernelObject, link, sysctl, type Table, table } from '
 import { describeHostNetwork } from '../../model/addressing/host-networks.ts';
 import { subnetsOfProviderNetwork } from '../../model/indexes.ts';
 import { isRoutedNetwork } from '../../model/routed.ts';
-import { parseAddress } from '../../net/address.ts';
+import { bothFamilies, parseAddress } from '../../net/address.ts';
 import { formatCidr, isInRanges, isWithin, networkOfOne } from '../../net/cidr.ts';
 import { innerRange } from '../../net/cluster-link.ts';
 import { internalRanges, wireGuardAddress } from '../../net/internal-ranges.ts';
@@ -141,7 +141,7 @@ function uplinkObjects(
     ...forwarding,
     // A Gateway answers before the node has a route to it.
     sysctl(`net/ipv4/conf/${own}/rp_filter`, 2),
-    ...['ipv4', 'ipv6'].map((family) => sysctl(`net/${family}/neigh/${own}/retrans_time_ms`, REPEAT_MS)),
+    ...bothFamilies.map((family) => sysctl(`net/${family}/neigh/${own}/retrans_time_ms`, REPEAT_MS)),
     ...['accept_dad', 'accept_ra', 'disable_ipv6'].map((name) => sysctl(`net/ipv6/conf/${own}/${name}`, 0)),
     sysctl(`net/ipv6/conf/${port}/disable_ipv6`, 1),
     ...(isUserspace ? [{ kind: 'Checksums', device: own } as const] : []),

@@ -8,7 +8,7 @@ import { cables, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type KernelObject, sysctl, type Table, table } from '../../kernel/objects.ts';
 import type { NamedChain, NamedSet } from '../../kernel/table-content.ts';
 import { nameHash } from '../../model/name-hash.ts';
-import { type Family, familyOf } from '../../net/address.ts';
+import { bothFamilies, type Family, familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import type { AgentInputs } from '../facts.ts';
 import { tunnelAddressOf } from '../host/chassis.ts';
@@ -30,11 +30,9 @@ import { addressesWithoutFib, withoutFib } from './without-fib.ts';
 /** Name of the table. */
 export const servicesTable = 'subnetes-services';
 
-const families = ['ipv4', 'ipv6'] as const;
-
 /** A door that names its address comes before a port of all the node's addresses. */
 const doorKinds: readonly DoorKind[] = [true, false].flatMap((hasAddress) =>
-  families.map((family) => ({ family, hasAddress })),
+  bothFamilies.map((family) => ({ family, hasAddress })),
 );
 
 type Sets = ReadonlyMap<string, NamedSet>;
@@ -76,7 +74,7 @@ export function servicesTableOf(services: NodeServices, tunnelFamily?: Family): 
 }
 
 const nodeParts = (nodes: readonly string[]): Parts => ({
-  sets: families.map((family) => [`nodes-${family}`, { declaration: `type ${family}_addr;` }]),
+  sets: bothFamilies.map((family) => [`nodes-${family}`, { declaration: `type ${family}_addr;` }]),
   chains: [],
   elements: nodes.map((key) => ({ set: `nodes-${familyOf(key)}`, key })),
 });
@@ -91,7 +89,7 @@ function translatingChains({ interfaces }: NodeServices, sets: Sets): Chains {
         .map((name) => `${match(kind)} vmap @${name}`),
     );
   const marking = (operator: '==' | '!='): readonly string[] =>
-    families.map((family) => `${ipOf(family)} saddr ${operator} @nodes-${family} ${mark}`);
+    bothFamilies.map((family) => `${ipOf(family)} saddr ${operator} @nodes-${family} ${mark}`);
   const onLoopback = lookUps(
     ['inside', 'all'],
     [{ family: 'ipv4', hasAddress: false }],

@@ -4,15 +4,16 @@
  */
 import { chain, ipOf, set } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
-import { formatCidr, outermost, parseCidr } from '../../net/cidr.ts';
+import { bothFamilies } from '../../net/address.ts';
+import { formatCidr, outermost, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import type { AgentInputs } from '../facts.ts';
 
 /** The table, if a pool has ranges. Its chains run after DNAT, and after the chains that reject connections to a Service without endpoints. */
 export function unservedAddressesKernel(world: World<AgentInputs>): ReadonlyMap<string, readonly Table[]> {
-  const cidrs = outermost((configOf(world)?.loadBalancerCidrs ?? []).flatMap((text) => parseCidr(text) ?? []));
-  const rules = (['ipv4', 'ipv6'] as const).flatMap((family) => {
+  const cidrs = outermost(parseCidrs(configOf(world)?.loadBalancerCidrs));
+  const rules = bothFamilies.flatMap((family) => {
     const ranges = cidrs.filter((cidr) => cidr.family === family).map(formatCidr);
     return ranges.length === 0
       ? []

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { inside, type KernelObject, link, sysctl } from '../../kernel/objects.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
+import { bothFamilies } from '../../net/address.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { type AgentInputs, local } from '../facts.ts';
@@ -73,7 +74,7 @@ export const addressCheckObjects = (device: string): readonly KernelObject[] => 
   { kind: 'Netns', name: addressChecksNetns },
   { kind: 'Veth', in: addressChecksNetns, name: device, peer: device },
   ...inside(addressChecksNetns, [
-    ...['ipv4', 'ipv6'].map((family) => sysctl(`net/${family}/neigh/${device}/retrans_time_ms`, REPEAT_MS)),
+    ...bothFamilies.map((family) => sysctl(`net/${family}/neigh/${device}/retrans_time_ms`, REPEAT_MS)),
     ...['accept_dad', 'accept_ra', 'disable_ipv6'].map((name) => sysctl(`net/ipv6/conf/${device}/${name}`, 0)),
     // Without any address the kernel takes all others for broadcast, and sends no ARP request (net/ipv4/arp.c, arp_constructor).
     link({ name: 'lo' }),

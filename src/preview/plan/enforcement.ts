@@ -2,6 +2,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { inForce } from '../../model/policies/cluster-network-policies.ts';
 import { podSetKey } from '../../model/policies/pod-sets.ts';
+import { bothFamilies } from '../../net/address.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import type { Direction } from '../../northbound/policy-view.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -80,7 +81,7 @@ function lostClients(known: Known, pod: Inputs['Pod'], vpc: string, door: Door):
 
 /** The nodes that meet a condition, as `node n1, n2`; empty without any. */
 function nodesWith(world: World<Inputs>, vpc: string, condition: (node: NodeInVpc) => boolean): readonly string[] {
-  const nodes = (['ipv4', 'ipv6'] as const).flatMap((family) => world.derive(nodesInVpc, vpc, family));
+  const nodes = bothFamilies.flatMap((family) => world.derive(nodesInVpc, vpc, family));
   const names = [...new Set(nodes.filter(condition).map(({ name }) => name))];
   const rest = names.length > 3 ? ` and ${names.length - 3} more` : '';
   return names.length === 0 ? [] : [`node ${names.slice(0, 3).join(', ')}${rest}`];

@@ -14,7 +14,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { slicesOfService } from '../../model/indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { bitsOf, formatAddress, parseAddress } from '../../net/address.ts';
-import { contains, parseCidr, type Range } from '../../net/cidr.ts';
+import { contains, parseCidr, parseCidrs, type Range } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 
 /** A network that a node uses, with the name of one such node. */
@@ -56,9 +56,7 @@ export function withoutServiceAddresses(
   world: World<Inputs>,
   networks: readonly NodeNetworkHostNetwork[],
 ): readonly NodeNetworkHostNetwork[] {
-  const services = (world.get('NetworkConfig', defaultName)?.spec.serviceCidrs ?? []).flatMap(
-    (text) => parseCidr(text) ?? [],
-  );
+  const services = parseCidrs(world.get('NetworkConfig', defaultName)?.spec.serviceCidrs);
   if (services.length === 0) return networks;
   return networks.filter(({ cidr }) => {
     const range = parseCidr(cidr);

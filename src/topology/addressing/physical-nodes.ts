@@ -3,10 +3,8 @@
 import type { Inputs } from '../../model/facts.ts';
 import { compare } from '../../model/precedence.ts';
 import { type Address, formatAddress, parseAddress } from '../../net/address.ts';
-import { contains, parseCidr } from '../../net/cidr.ts';
 import type { Derivation } from '../../store/store.ts';
 import { hasNodePorts } from './join-network.ts';
-import { serviceLinkPorts } from './service-links.ts';
 
 /** A node's port in a Vpc. */
 export interface NodePort {
@@ -45,25 +43,4 @@ export const nodeAddresses: Derivation<Inputs, readonly string[]> = {
       .flatMap((text) => parseAddress(text) ?? [])
       .map(formatAddress)
       .sort(compare),
-};
-
-/**
- * The addresses in a Vpc of the nodes whose InternalIP is in one of these ranges (CIDRs joined by spaces). A node sends to pods from there,
- * so a rule that allows its InternalIP means them too.
- */
-export const joinAddressesOfNodesIn: Derivation<Inputs, readonly Address[], [vpc: string, ranges: string]> = {
-  name: 'joinAddressesOfNodesIn',
-  compute(world, vpc, texts) {
-    const ranges = texts.split(' ').flatMap((text) => parseCidr(text) ?? []);
-    const isIn = (address: Address): boolean => ranges.some((range) => contains(range, address));
-    const linked = [...world.derive(serviceLinkPorts, vpc)].map(
-      ([node, { ipv4, ipv6 }]): NodePort => ({ node, addresses: [parseAddress(ipv4)!, parseAddress(ipv6)!] }),
-    );
-    return [...world.derive(nodePortsIn, vpc), ...linked].flatMap(({ node, addresses }) => {
-      const known = (world.get('Node', node)?.internalAddresses ?? [])
-        .flatMap((text) => parseAddress(text) ?? [])
-        .filter(isIn);
-      return addresses.filter((address) => !isIn(address) && known.some(({ family }) => family === address.family));
-    });
-  },
 };

@@ -10,7 +10,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import { hasFeature } from '../../model/role.ts';
 import { entriesOf } from '../../model/service-entries.ts';
-import { type Address, type Family, formatAddress } from '../../net/address.ts';
+import { type Address, bothFamilies, type Family, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { clientAliasRanges, internalRanges } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
@@ -79,9 +79,7 @@ export const serviceLinkEnd = (number: number): LinkEnd => endAt(number + 2);
 
 /** The addresses of a port with the prefix length of the link. */
 export const serviceLinkCidrs = (end: LinkEnd): readonly string[] =>
-  (['ipv4', 'ipv6'] as const).map(
-    (family) => `${end[family]}/${parseCidr(internalRanges.serviceLink[family])!.prefix}`,
-  );
+  bothFamilies.map((family) => `${end[family]}/${parseCidr(internalRanges.serviceLink[family])!.prefix}`);
 
 /** The number in a node's status. A derivation of its own, so that other changes of a NodeNetwork concern no link. */
 export const storedNodeNumber: Derivation<Inputs, number | undefined> = {

@@ -1,7 +1,7 @@
 /** Which addresses a Subnet can give: its ranges without what is excluded or reserved, and the parts into which its pools divide them. */
 import type { SubnetPool, SubnetSpec } from '../../api/index.ts';
 import { type Address, bitsOf, type Family, familyOf, parseAddress } from '../../net/address.ts';
-import { type Cidr, gaps, parseCidr, parseEitherWay, type Range } from '../../net/cidr.ts';
+import { type Cidr, gaps, parseCidr, parseCidrs, parseEitherWay, type Range } from '../../net/cidr.ts';
 
 /** One family of an accepted Subnet. */
 export interface SubnetFamily {
@@ -69,7 +69,7 @@ export function subnetFamily(
   const { family } = cidr;
   const given = (spec.gateways ?? []).find((gateway) => familyOf(gateway) === family);
   const gateway = given ? parseAddress(given)! : { family, value: cidr.first + 1n };
-  const outgrown = earlier.flatMap((each) => parseCidr(each) ?? []).filter((each) => each.family === family);
+  const outgrown = parseCidrs(earlier).filter((each) => each.family === family);
   return {
     family,
     cidr,

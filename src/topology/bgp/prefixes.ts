@@ -5,7 +5,7 @@ import { gatewaysOfSubnet, ipsByGateway, ipsOfSubnet } from '../../model/indexes
 import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
-import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidrs } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { gatewayWay } from '../egress/gateways.ts';
@@ -45,7 +45,7 @@ const externalNetworks: Derivation<Inputs, readonly Cidr[]> = {
     world
       .all('Subnet')
       .map((name) => world.get('Subnet', name)!.spec)
-      .flatMap(({ type, cidrs }) => (type === 'External' ? cidrs.flatMap((text) => parseCidr(text) ?? []) : [])),
+      .flatMap(({ type, cidrs }) => (type === 'External' ? parseCidrs(cidrs) : [])),
 };
 
 /** The addresses in the status of a Service. Never its `externalIPs`: any tenant can write those. */

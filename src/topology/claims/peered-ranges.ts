@@ -6,7 +6,7 @@
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
-import { overlaps, parseCidr } from '../../net/cidr.ts';
+import { overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 
 /** Ranges of another Vpc that are reached. */
@@ -54,7 +54,7 @@ export const reachedFromSubnet: Derivation<Inputs, readonly ReachedRanges[]> = {
 
 function overlapsAny(text: string, others: readonly string[]): boolean {
   const range = parseCidr(text);
-  return range !== undefined && others.flatMap((each) => parseCidr(each) ?? []).some((each) => overlaps(each, range));
+  return range !== undefined && parseCidrs(others).some((each) => overlaps(each, range));
 }
 
 /** The reached ranges that routes lead to: not those on physical networks. */

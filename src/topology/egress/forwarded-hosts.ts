@@ -2,7 +2,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import type { Family } from '../../net/address.ts';
-import { type Cidr, formatCidr, isInRanges, outermost, parseCidr, without } from '../../net/cidr.ts';
+import { formatCidr, isInRanges, outermost, parseCidrs, without } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { holderOfAddress } from '../addressing/ip-findings.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
@@ -19,8 +19,6 @@ export interface ForwardedHosts {
   readonly staying: readonly string[];
 }
 
-const parsed = (texts: readonly string[]): readonly Cidr[] => texts.flatMap((text) => parseCidr(text) ?? []);
-
 /** The hosts of a Subnet; none if it leaves by the nodes. */
 export const forwardedHostsOf: Derivation<Inputs, readonly ForwardedHosts[], [subnet: string]> = {
   name: 'forwardedHostsOf',
@@ -30,14 +28,16 @@ export const forwardedHostsOf: Derivation<Inputs, readonly ForwardedHosts[], [su
     if (vpc === undefined || !egress || egress.mode === 'Distributed') return [];
     return families.flatMap(({ family, cidr }) => {
       const hops = [...world.derive(forwardedByHop, vpc)].filter(([hop]) => isInRanges([cidr], hop));
-      const all = outermost(hops.flatMap(([, networks]) => parsed(networks))).filter((each) => each.family === family);
+      const all = outermost(hops.flatMap(([, networks]) => parseCidrs(networks))).filter(
+        (each) => each.family === family,
+      );
       if (all.length === 0) return [];
       // Nobody may pose as a Gateway or as its neighbour.
       const outside = egress.gateways.flatMap((gateway) => {
         const { subnet } = world.get('Gateway', gateway.name)!.spec.external;
-        return parsed(world.get('Subnet', subnet)?.spec.cidrs ?? []);
+        return parseCidrs(world.get('Subnet', subnet)?.spec.cidrs ?? []);
       });
-      const barred = hops.flatMap(([hop, networks]) => (hasEgress(world, vpc, name, hop) ? parsed(networks) : []));
+      const barred = hops.flatMap(([hop, networks]) => (hasEgress(world, vpc, name, hop) ? parseCidrs(networks) : []));
       const hasWay = egress.gateways.some((way) => way.nodeAddresses) || outside.some((each) => each.family === family);
       const leaving = hasWay ? all.flatMap((range) => without(range, [...outside, ...barred])) : [];
       const staying = all.flatMap((range) => without(range, leaving));

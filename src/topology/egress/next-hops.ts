@@ -2,7 +2,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { gatewayExternalPortName } from '../../model/port-names.ts';
 import type { Finding } from '../../model/verdict.ts';
-import { type Address, type Family, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
+import { type Address, bothFamilies, type Family, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { type SubnetNetwork, subnetNetwork } from '../addressing/subnets.ts';
@@ -80,7 +80,7 @@ export function hasNextHop(world: World<Inputs>, name: string): boolean {
 /** The families in which no next hop of a Gateway answers to BFD. */
 export function silentFamilies(world: World<Inputs>, name: string): readonly Family[] {
   const { up = [], down = [] } = world.derive(watchedNextHops, name) ?? {};
-  return (['ipv4', 'ipv6'] as const).filter((family) => {
+  return bothFamilies.filter((family) => {
     const isOf = (hop: string): boolean => familyOf(hop) === family;
     return down.some(isOf) && !up.some(isOf);
   });

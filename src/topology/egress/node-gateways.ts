@@ -6,7 +6,7 @@
 import type { VpcNodeGateway } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { gatewayLinkName } from '../../model/port-names.ts';
-import { familyOf } from '../../net/address.ts';
+import { bothFamilies, familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { nodeGatewaysOf, nodeLinkNumber } from '../claims/node-link-numbers.ts';
 import { gatewayActivity, gatewayPlacement } from './gateway-placement.ts';
@@ -19,9 +19,7 @@ export const gatewayLinkNumber = (world: World<Inputs>, name: string): number | 
 export function activeNodeAddresses(world: World<Inputs>, name: string): readonly string[] {
   const node = world.derive(gatewayActivity, name).node ?? world.derive(gatewayPlacement, name).chosen[0]?.name;
   const addresses = world.get('Node', node ?? '')?.internalAddresses ?? [];
-  return (['ipv4', 'ipv6'] as const).flatMap(
-    (family) => addresses.find((address) => familyOf(address) === family) ?? [],
-  );
+  return bothFamilies.flatMap((family) => addresses.find((address) => familyOf(address) === family) ?? []);
 }
 
 /** `Vpc.status.nodeGateways`. A node that has left a Gateway's group keeps its link until another node has taken over. */

@@ -7,6 +7,7 @@ import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import { otherPluginCidrs } from '../../model/role.ts';
+import { bothFamilies } from '../../net/address.ts';
 import { type Cidr, everything, gaps, isInRanges, isWithin, parseCidrs, type Range, without } from '../../net/cidr.ts';
 import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
@@ -108,7 +109,7 @@ export const openDestinations: Derivation<Inputs, readonly Range[], [vpc: string
   compute(world, vpc) {
     if (!configOf(world)) return [];
     const closed = [...world.derive(alwaysClosed, '').flatMap(({ ranges }) => ranges), ...unlistedRanges(world, vpc)];
-    return (['ipv4', 'ipv6'] as const).flatMap((family) => gaps(everything(family), closed));
+    return bothFamilies.flatMap((family) => gaps(everything(family), closed));
   },
 };
 

@@ -6,7 +6,7 @@ import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import { parseAddress } from '../../net/address.ts';
-import { contains, formatCidr, networkOfOne, parseCidr } from '../../net/cidr.ts';
+import { contains, formatCidr, networkOfOne, parseCidrs } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
 import { configOf, hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
@@ -33,7 +33,7 @@ export const rangesIntoVpc = (world: World<Inputs>, vpc: string, subnet: string)
  */
 export function nodesThroughVpc(world: World<Inputs>, vpc: string, subnet: string): readonly string[] {
   if (!world.derive(hasNodePorts, vpc)) return [];
-  const own = (world.get('Subnet', subnet)?.spec.cidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
+  const own = parseCidrs(world.get('Subnet', subnet)?.spec.cidrs);
   return world
     .derive(nodeAddresses, '')
     .map((text) => parseAddress(text)!)

@@ -7,7 +7,7 @@ import { isForeign, ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { claimedAddresses, ipsByAddress, ipsOfSubnet } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
 import { formatAddress } from '../../net/address.ts';
-import { type Cidr, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, formatCidr, isInRanges, outermost, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -80,7 +80,7 @@ function wishesOfEndpoints(world: World<Inputs>): readonly Wish[] {
   return (world.derive(hybridSpec, '')?.endpoints ?? []).map(({ name: own, address, mac, cidrs }): Wish => {
     const name = endpointName(own);
     const outside = cidrs.find((text) => !insideShared(world, text));
-    const merged = outermost(cidrs.flatMap((text) => parseCidr(text) ?? [])).map(formatCidr);
+    const merged = outermost(parseCidrs(cidrs)).map(formatCidr);
     if (outside === undefined) return { name, created: '', peer: { name, address, mac, cidrs: merged.sort(compare) } };
     const message = `The range ${outside} of endpoint ${own} is not a smaller part of ${formatCidr(world.derive(sharedRange, '')!)}, the range of the shared Subnet. Write a part of that range, or widen the Subnet.`;
     return { name, created: '', obstacle: { reason: 'NoPodCIDR', message } };
@@ -207,11 +207,7 @@ export const hybridPeers: Derivation<Inputs, Peers | undefined> = {
         });
       if (!peer) continue;
       peers.push(peer);
-      holders.add(
-        describePeer(name),
-        peer.cidrs.flatMap((text) => parseCidr(text) ?? []),
-        [peer.address, peer.mac],
-      );
+      holders.add(describePeer(name), parseCidrs(peer.cidrs), [peer.address, peer.mac]);
     }
     const byName = (a: { readonly name: string }, b: { readonly name: string }) => compare(a.name, b.name);
     return { peers: peers.sort(byName), omitted: omitted.sort(byName), total: wishes.length };

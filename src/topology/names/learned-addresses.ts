@@ -6,7 +6,7 @@ import { mostAddressesOfName } from '../../model/policies/domain-names.ts';
 import { compare } from '../../model/precedence.ts';
 import { hasFeature } from '../../model/role.ts';
 import { parseAddress } from '../../net/address.ts';
-import { contains, networkOfOne, outermost, parseCidr, type Range } from '../../net/cidr.ts';
+import { contains, networkOfOne, outermost, parseCidrs, type Range } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf, joinNetworkOf } from '../addressing/join-network.ts';
@@ -93,9 +93,7 @@ const insideRanges: Derivation<Inputs, readonly Range[]> = {
     });
     const nodes = world.all('Node').flatMap((name) => world.get('Node', name)?.addresses ?? []);
     return outermost([
-      ...[...special, ...subnets, ...(configOf(world)?.spec.serviceCidrs ?? [])].flatMap(
-        (text) => parseCidr(text) ?? [],
-      ),
+      ...parseCidrs([...special, ...subnets, ...(configOf(world)?.spec.serviceCidrs ?? [])]),
       ...joins,
       ...nodes.flatMap((text) => {
         const address = parseAddress(text);

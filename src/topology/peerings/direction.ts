@@ -2,7 +2,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
-import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
+import { formatCidr, overlaps, parseCidrs } from '../../net/cidr.ts';
 import type { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import type { World } from '../../store/store.ts';
 import { cureOf, type Known, obstacle } from './ranges.ts';
@@ -41,7 +41,7 @@ export class Direction {
 
   /** Takes the ranges that are in force already. */
   keep(inForce: readonly string[]): void {
-    const before = inForce.flatMap((text) => parseCidr(text) ?? []);
+    const before = parseCidrs(inForce);
     const isKept = ({ range, earlier }: Known) =>
       before.some(
         (each) => (each.prefix <= range.prefix || earlier?.includes(formatCidr(each))) && overlaps(each, range),

@@ -4,7 +4,7 @@ import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfVpc, subnetsOfVpc } from '../../model/indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
-import { type Cidr, formatCidr, outermost, overlaps, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, formatCidr, outermost, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { decidedClaims } from '../addressing/decided-claims.ts';
 import { hostNetworkOverlap } from '../addressing/host-networks.ts';
@@ -41,7 +41,7 @@ export const subnetRanges: Derivation<Inputs, readonly Known[]> = {
         ...(isPhysical(subnet) ? { physical: name } : {}),
         ...(earlier ? { earlier } : {}),
       };
-      return subnet.spec.cidrs.flatMap((text) => parseCidr(text) ?? []).map((range) => ({ range, ...whose }));
+      return parseCidrs(subnet.spec.cidrs).map((range) => ({ range, ...whose }));
     }),
 };
 
@@ -64,7 +64,7 @@ export const ownRanges: Derivation<Inputs, readonly Known[]> = {
 export function offered(world: World<Inputs>, vpc: string, cidrs: readonly string[] | undefined): readonly Known[] {
   const subnets = world.derive(subnetRanges, vpc);
   if (!cidrs) return subnets;
-  const listed = outermost(cidrs.flatMap((text) => parseCidr(text) ?? []));
+  const listed = outermost(parseCidrs(cidrs));
   return subnets.flatMap(({ range, ...whose }) =>
     listed
       .filter((each) => overlaps(each, range))

@@ -2,7 +2,7 @@
 import type { Inputs, VpcPeeringFacts } from '../../model/facts.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Family } from '../../net/address.ts';
-import { type Cidr, outermost, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, outermost, parseCidrs } from '../../net/cidr.ts';
 import { linkKey } from '../../net/cluster-link.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation } from '../../store/store.ts';
@@ -34,7 +34,7 @@ export const clusterName: Derivation<Inputs, string | undefined> = {
 
 /** The ranges of the peer. Only the spec names them, so that the other cluster never decides a route of this one. */
 export const remoteRanges = ({ peer, cluster, peerCidrs = [] }: VpcPeeringFacts['spec']): readonly Known[] =>
-  outermost(peerCidrs.flatMap((text) => parseCidr(text) ?? [])).map((range) => ({
+  outermost(parseCidrs(peerCidrs)).map((range) => ({
     range,
     holder: `Vpc ${peer} of cluster ${cluster}`,
     isRemote: true,

@@ -15,6 +15,7 @@ import {
   networkOfOne,
   overlaps,
   parseCidr,
+  parseCidrs,
   without,
 } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
@@ -126,10 +127,9 @@ const networksOfBlocks: Derivation<
 > = {
   name: 'networksOfBlocks',
   compute(world, vpc, direction, family, json, mode) {
-    const parse = (texts: readonly string[]) => texts.flatMap((text) => parseCidr(text) ?? []);
-    const blocks = (JSON.parse(json) as BlockTexts).map(([networks, except, denies]) => ({
-      networks: parse(networks),
-      except: parse(except),
+    const blocks = (JSON.parseCidrs(json) as BlockTexts).map(([networks, except, denies]) => ({
+      networks: parseCidrs(networks),
+      except: parseCidrs(except),
       denies,
     }));
     const nodes = world.derive(nodesInVpc, vpc, family);

@@ -7,7 +7,7 @@ import { podSetKey, subjectOf } from '../../model/policies/pod-sets.ts';
 import { hasFeature } from '../../model/role.ts';
 import { refusalOf } from '../../model/role-refusals.ts';
 import { servesService } from '../../model/served-services.ts';
-import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { hasStrictDoors } from '../addressing/enforcement.ts';
 import { configOf, hasNodePorts } from '../addressing/join-network.ts';
@@ -72,7 +72,7 @@ export function serviceNotices(world: World<Inputs>, key: string): readonly Noti
       reason: 'TooManyNodePorts',
       message: `Pods of the Vpc reach the node ports of this Service only at their own node, because the cluster has more than ${MAX_NODE_DOORS} pairs of a node's address and a node port. Let pods use the ClusterIP.`,
     });
-  const ranges = (configOf(world)?.spec.serviceCidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
+  const ranges = parseCidrs(configOf(world)?.spec.serviceCidrs);
   const unlisted = service.clusterIPs.find((address) => ranges.length > 0 && !isInRanges(ranges, address));
   if (unlisted !== undefined)
     notices.push({

@@ -4,7 +4,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { inForce } from '../../model/policies/cluster-network-policies.ts';
 import { groupNamed, type PodSetFacts, podSetKey, subjectOf } from '../../model/policies/pod-sets.ts';
 import { parseAddress } from '../../net/address.ts';
-import { type Cidr, contains, overlaps, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, contains, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { configOf, serviceCidrsIn } from '../addressing/join-network.ts';
 import { clusterServices } from '../services/cluster-services.ts';
@@ -48,10 +48,7 @@ export function egressRanges(
 
 /** Whether a range lies inside one of some networks. */
 export const isInside = (range: Cidr | undefined, networks: readonly string[]): boolean =>
-  range !== undefined &&
-  networks
-    .flatMap((text) => parseCidr(text) ?? [])
-    .some((each) => overlaps(each, range) && each.prefix <= range.prefix);
+  range !== undefined && parseCidrs(networks).some((each) => overlaps(each, range) && each.prefix <= range.prefix);
 
 /** The first range of a policy that has nothing but addresses of Services, and so matches no packet. */
 export function serviceRange(world: World<Inputs>, kind: PolicyKind, key: string): RuleRange | undefined {

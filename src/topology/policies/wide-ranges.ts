@@ -2,6 +2,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { inForce } from '../../model/policies/cluster-network-policies.ts';
 import { podSetKey } from '../../model/policies/pod-sets.ts';
+import { bothFamilies } from '../../net/address.ts';
 import { gaps } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { isStrictIn, rangeMode } from '../addressing/enforcement.ts';
@@ -49,7 +50,7 @@ export const wideRules: Derivation<Inputs, readonly WideRule[], [kind: PolicyKin
       blocksOfRules(world, kind, key, direction).flatMap((blocks, index) => {
         if (blocks.length === 0 || !isStrictIn(world, vpc)) return [];
         const [legacy = [], exact = []] = (['Legacy', 'Exact'] as const).map((mode) =>
-          (['ipv4', 'ipv6'] as const).flatMap((family) => strictNetworks(world, vpc, direction, family, blocks, mode)),
+          bothFamilies.flatMap((family) => strictNetworks(world, vpc, direction, family, blocks, mode)),
         );
         const rule = { field: `${direction}[${index}]`, denies: blocks.some(({ denies }) => denies) };
         return [

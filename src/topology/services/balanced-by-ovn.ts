@@ -10,7 +10,7 @@ import { slicesOfService } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { labelOf } from '../../model/kubernetes/selector.ts';
 import { keyOf } from '../../model/meta.ts';
-import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../addressing/join-network.ts';
 import { dnsService } from './dns-service.ts';
@@ -64,7 +64,7 @@ export function needsLabel(world: World<Inputs>, key: string): boolean {
   // A Service has lost its selector, and its Endpoints object has kept the label. With it on the Service, agents watch all slices.
   if (!isPlain(world, service))
     return world.list(slicesOfService, key).some((slice) => world.get('EndpointSlice', slice)?.hidden === 'mirrored');
-  const ranges = (configOf(world)?.spec.serviceCidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
+  const ranges = parseCidrs(configOf(world)?.spec.serviceCidrs);
   return (
     service.clusterIPs.every((address) => isInRanges(ranges, address)) &&
     // A node refuses connections to a port without endpoints itself.

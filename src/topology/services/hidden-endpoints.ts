@@ -6,7 +6,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Family } from '../../net/address.ts';
-import { type Cidr, everything, formatCidr, parseCidr, without } from '../../net/cidr.ts';
+import { type Cidr, everything, formatCidr, parseCidrs, without } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { egressesOfIP } from '../egress/selected-pods.ts';
@@ -28,7 +28,7 @@ const hiddenFrom: Derivation<Inputs, readonly string[] | undefined, [ip: string,
   compute(world, ip, family) {
     const all = [everything(family)];
     const ranges = (texts: readonly string[]): readonly Cidr[] =>
-      texts.flatMap((text) => parseCidr(text) ?? []).filter((cidr) => cidr.family === family);
+      parseCidrs(texts).filter((cidr) => cidr.family === family);
     const own = world.get('Subnet', world.get('IP', ip)?.spec.subnet ?? '')?.spec.egress;
     let kept = own?.snat === 'Disabled' ? all : ranges(own?.snatExceptions ?? []);
     // The Egress that applies first has the last word.

@@ -6,7 +6,7 @@ import type { ClusterOfferEndpoint } from '../../api/index.ts';
 import { importOfService } from '../../model/clusters/service-exports.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
-import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
+import { bothFamilies, type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { heardService, importOf, isLabel, servingPorts } from './imports.ts';
@@ -40,7 +40,7 @@ export const remoteGroups: Derivation<Inputs, readonly RemoteGroup[]> = {
         }));
         const peerings = world.derive(agreedPeerings, cluster).filter(({ peer }) => peer === slice.vpc);
         return peerings.flatMap(({ name: peering, vpc, peerCidrs }) =>
-          (['ipv4', 'ipv6'] as const).flatMap((family) => {
+          bothFamilies.flatMap((family) => {
             const endpoints = slice.endpoints.flatMap(({ address: text, hostname }) => {
               const address = parseAddress(text);
               if (address?.family !== family || !peerCidrs.some((range) => contains(range, address))) return [];

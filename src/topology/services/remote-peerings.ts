@@ -1,7 +1,7 @@
 /** What Services need to know of the peerings with other clusters. */
 import type { Inputs } from '../../model/facts.ts';
 import type { Cidr } from '../../net/cidr.ts';
-import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { clusterLink, linkActivity } from '../clusters/links.ts';
 import { remotePeering, remotePeeringsOf } from '../peerings/peerings.ts';
@@ -25,7 +25,7 @@ export const agreedPeering: Derivation<Inputs, AgreedPeering | undefined> = {
     const own = world.derive(remotePeering, name);
     const link = own && world.derive(clusterLink, name);
     if (!own || !link) return undefined;
-    const wanted = link.mirror.peerCidrs.flatMap((text) => parseCidr(text) ?? []);
+    const wanted = parseCidrs(link.mirror.peerCidrs);
     const { cluster, vpc, peer, cidrs, peerCidrs } = own;
     return { name, cluster, vpc, peer, cidrs, peerCidrs, wanted };
   },

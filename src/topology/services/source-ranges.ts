@@ -2,7 +2,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { compare } from '../../model/precedence.ts';
-import { type Family, familyOf } from '../../net/address.ts';
+import { bothFamilies, type Family, familyOf } from '../../net/address.ts';
 import type { Derivation } from '../../store/store.ts';
 import { ofBalancedServices } from './balanced-shards.ts';
 import { serviceInVpcs } from './service-vpcs.ts';
@@ -22,7 +22,7 @@ const guardedIn = ofBalancedServices('guardedServicesOfShard', (world, key, vpc:
   const service = world.get('Service', key);
   if (!service || service.sourceRanges.length === 0 || service.ingressIPs.length === 0) return [];
   const routes = world.derive(serviceInVpcs, key).find((each) => each.vpc === vpc)?.routes ?? [];
-  return (['ipv4', 'ipv6'] as const).flatMap((family): readonly GuardedService[] => {
+  return bothFamilies.flatMap((family): readonly GuardedService[] => {
     const addresses = service.ingressIPs.filter((address) => familyOf(address) === family);
     const ports = routes.filter((route) => route.family === family).map(({ protocol, port }) => ({ protocol, port }));
     if (addresses.length === 0 || ports.length === 0) return [];

@@ -3,13 +3,14 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { kernelSelector, parseConnections, switchSelector } from '../../../src/kernel/connections.ts';
 import { membersOnlyIn } from '../../../src/model/service-shards.ts';
+import { parseCidrs } from '../../../src/net/cidr.ts';
 import {
   addressKey,
   type GatewaySnat,
   gatewaySnatRules,
   hasLostAddress,
 } from '../../../src/node/connections/gateway-snat.ts';
-import { isOutdated, rangesOf } from '../../../src/node/connections/stale-snat.ts';
+import { isOutdated } from '../../../src/node/connections/stale-snat.ts';
 import {
   destinationOf,
   lacksTranslation,
@@ -28,8 +29,8 @@ const gateway: GatewaySnat = {
   vpc: 'red',
   addresses: new Set([first, second]),
   floating: new Map(),
-  egresses: [{ kind: 'Egress', name: 'pay', addresses: [second], destinations: rangesOf(['203.0.113.0/24']) }],
-  subnets: [{ kind: 'Subnet', name: 'web', addresses: [first], cidrs: rangesOf(['10.1.0.0/24']) }],
+  egresses: [{ kind: 'Egress', name: 'pay', addresses: [second], destinations: parseCidrs(['203.0.113.0/24']) }],
+  subnets: [{ kind: 'Subnet', name: 'web', addresses: [first], cidrs: parseCidrs(['10.1.0.0/24']) }],
 };
 const selectedIn = (vpc: string) => new Map([[addressKey(vpc, pod), ['pay']]]);
 const before = gatewaySnatRules(gateway, new Map());

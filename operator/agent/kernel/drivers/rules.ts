@@ -8,6 +8,7 @@ import {
   learntRulePriorities,
 } from '../../../../src/kernel/marks.ts';
 import type { Rule } from '../../../../src/kernel/objects.ts';
+import { bothFamilies } from '../../../../src/net/address.ts';
 import { type Driver, refusal, type Step } from '../driver.ts';
 
 /** The parts of `ip -j -d rule show` that are read. */
@@ -38,7 +39,7 @@ export const ruleDriver: Driver<Rule> = {
   subjects: () => ['RULE'],
   async plan(place, wanted) {
     const steps: Step[] = [];
-    for (const family of ['ipv4', 'ipv6']) {
+    for (const family of bothFamilies) {
       // Not in a batch: there `ip rule` means IPv4.
       const flag = family === 'ipv4' ? '-4' : '-6';
       const change = (verb: string, { priority, table = '', protocol, dport, iif }: RuleJson) => {

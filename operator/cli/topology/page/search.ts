@@ -1,6 +1,6 @@
 /** Finds objects by name or address, and Subnets by an address that they may have. */
 import { type Address, formatAddress, parseAddress } from '../../../../src/net/address.ts';
-import { contains, parseCidr } from '../../../../src/net/cidr.ts';
+import { contains, parseCidrs } from '../../../../src/net/cidr.ts';
 import { element, esc, shortened, soft } from './format.ts';
 import { fullName, type Model, type Thing } from './model.ts';
 
@@ -16,7 +16,7 @@ function hitOf(thing: Thing, text: string, address: Address | undefined): Hit | 
   if (address && own.includes(formatAddress(address))) return { rank: 0, thing, note: 'has it' };
   const cidrs = thing.role === 'subnet' ? thing.cidrs : [];
   const vpc = 'vpc' in thing ? thing.vpc : undefined;
-  if (address && cidrs.flatMap((cidr) => parseCidr(cidr) ?? []).some((range) => contains(range, address)))
+  if (address && parseCidrs(cidrs).some((range) => contains(range, address)))
     return { rank: 1, thing, note: vpc ? `in Vpc ${vpc}` : 'outside' };
   if (
     thing.key

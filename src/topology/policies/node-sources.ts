@@ -1,0 +1,29 @@
+/** The addresses from which nodes send to the pods of a Vpc. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { type Address, parseAddress } from '../../net/address.ts';
+import { contains, parseCidrs } from '../../net/cidr.ts';
+import type { Derivation } from '../../store/store.ts';
+import { type NodePort, nodePortsIn } from '../addressing/physical-nodes.ts';
+import { serviceLinkPorts } from '../addressing/service-links.ts';
+
+/**
+ * The addresses in a Vpc of the nodes whose InternalIP is in one of these ranges (CIDRs joined by spaces). A node sends to pods from there,
+ * so a rule that allows its InternalIP means them too.
+ */
+export const joinAddressesOfNodesIn: Derivation<Inputs, readonly Address[], [vpc: string, ranges: string]> = {
+  name: 'joinAddressesOfNodesIn',
+  compute(world, vpc, texts) {
+    const ranges = parseCidrs(texts.split(' '));
+    const isIn = (address: Address): boolean => ranges.some((range) => contains(range, address));
+    const linked = [...world.derive(serviceLinkPorts, vpc)].map(
+      ([node, { ipv4, ipv6 }]): NodePort => ({ node, addresses: [parseAddress(ipv4)!, parseAddress(ipv6)!] }),
+    );
+    return [...world.derive(nodePortsIn, vpc), ...linked].flatMap(({ node, addresses }) => {
+      const known = (world.get('Node', node)?.internalAddresses ?? [])
+        .flatMap((text) => parseAddress(text) ?? [])
+        .filter(isIn);
+      return addresses.filter((address) => !isIn(address) && known.some(({ family }) => family === address.family));
+    });
+  },
+};
