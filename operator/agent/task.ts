@@ -10,9 +10,9 @@ import type { ConnectionReconciler } from './connections/reconciler.ts';
 import type { FactsOf, Followed } from './followed.ts';
 import type { HostState } from './host-state.ts';
 import type { LocalDatabase } from './local-database.ts';
+import type { NodeKernel } from './node-kernel.ts';
 import type { SandboxPorts } from './pods/sandbox-ports.ts';
 import type { Readiness } from './readiness.ts';
-import type { NodeKernel } from './tasks/node-kernel.ts';
 import type { WatchChoice } from './watch-choice.ts';
 
 /** What all tasks share. */

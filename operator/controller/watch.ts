@@ -7,7 +7,7 @@ import { isOptional, type SourceKind, sources, trimOf } from '../../src/model/so
 import type { OvsdbClient, Row } from '../../src/ovsdb/index.ts';
 import type { Line } from '../../src/reconcile/line.ts';
 import { readStamp } from '../../src/reconcile/ownership.ts';
-import { bfdSessionKey } from '../../src/topology/egress/next-hops.ts';
+import { bfdSessionKey } from '../../src/topology/gateways/next-hops.ts';
 import { databaseFacts, northdVersion } from './databases/northbound-facts.ts';
 
 /** Kinds whose objects hold addresses. */

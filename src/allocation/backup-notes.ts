@@ -20,13 +20,13 @@ import type { Address } from '../net/address.ts';
 import { equal } from '../store/equal.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { ipFinding } from '../topology/addressing/ip-findings.ts';
-import { subnetFinding } from '../topology/addressing/subnets.ts';
 import { isEstablished } from '../topology/addressing/winner.ts';
 import { heldByPool, holdsRanges } from '../topology/claims/held.ts';
-import { gatewayFinding } from '../topology/egress/gateways.ts';
+import { gatewayFinding } from '../topology/gateways/gateways.ts';
 import { peering, peeringFinding, remotePeering } from '../topology/peerings/peerings.ts';
 import { claimRefusal } from '../topology/self-service/grants.ts';
 import { poolDecision, poolFindings } from '../topology/services/load-balancer-pools.ts';
+import { subnetFinding } from '../topology/subnets/subnets.ts';
 
 /** The kinds that get a note. */
 export const notedKinds = [

@@ -14,9 +14,9 @@ import type { World } from '../store/store.ts';
 import { macOfIp } from '../topology/addressing/ip.ts';
 import { isMacFree, requestedMac } from '../topology/addressing/requested-macs.ts';
 import { keepsAddress } from '../topology/addressing/stateful-sets.ts';
-import { permission } from '../topology/addressing/subnet-selection.ts';
-import type { SubnetNetwork } from '../topology/addressing/subnets.ts';
 import { machineOf } from '../topology/addressing/virtual-machines.ts';
+import { permission } from '../topology/subnets/subnet-selection.ts';
+import type { SubnetNetwork } from '../topology/subnets/subnets.ts';
 import { recreatedIPLabels } from './backup-exclusion.ts';
 import type { InterfaceNeed } from './need.ts';
 

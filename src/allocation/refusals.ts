@@ -2,9 +2,9 @@
 
 import type { Finding } from '../model/verdict.ts';
 import { type Family, familyName } from '../net/address.ts';
-import { unpooled } from '../topology/addressing/subnet-ranges.ts';
-import { mostPorts as portLimits, type SubnetNetwork } from '../topology/addressing/subnets.ts';
 import type { AddressRoom } from '../topology/hybrid/ranges.ts';
+import { unpooled } from '../topology/subnets/subnet-ranges.ts';
+import { mostPorts as portLimits, type SubnetNetwork } from '../topology/subnets/subnets.ts';
 
 /** What can't be given, and why. */
 export interface Refusal extends Finding {

@@ -5,7 +5,7 @@ import { nameOf, ownKind } from '../manifests/complete.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
-import { candidates, servingNamespace } from '../topology/addressing/subnet-selection.ts';
+import { candidates, servingNamespace } from '../topology/subnets/subnet-selection.ts';
 import { type AppFinding, type AppModel, type TierModel, workloadNamed } from './app-model.ts';
 import { type AppObject, namespaceOf, podTemplateOf, type Workload } from './app-objects.ts';
 import { placeOf } from './routes.ts';

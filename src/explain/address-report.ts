@@ -6,10 +6,10 @@ import { isIPv6Text } from '../net/text.ts';
 import type { World } from '../store/store.ts';
 import { addressesOf } from '../topology/addressing/ip.ts';
 import { isSound } from '../topology/addressing/ip-findings.ts';
-import { poolOf } from '../topology/addressing/subnet-pools.ts';
-import { capacity, type SubnetFamily, unpooled } from '../topology/addressing/subnet-ranges.ts';
-import { subnetNetwork } from '../topology/addressing/subnets.ts';
 import { isEstablished } from '../topology/addressing/winner.ts';
+import { poolOf } from '../topology/subnets/subnet-pools.ts';
+import { capacity, type SubnetFamily, unpooled } from '../topology/subnets/subnet-ranges.ts';
+import { subnetNetwork } from '../topology/subnets/subnets.ts';
 
 /** One address in use. */
 export interface Holder {

@@ -1,7 +1,5 @@
 /** What a node reports on: one line for each feature. */
 
-import { attachmentsHealth } from './attachments/health.ts';
-import { tunnelProbesHealth } from './attachments/tunnel-probes.ts';
 import { bgpHealth } from './bgp/health.ts';
 import { clustersHealth } from './clusters/report.ts';
 import { encryptionHealth } from './encryption/report.ts';
@@ -14,6 +12,8 @@ import { switchHealth, tunnelEndHealth } from './host/health.ts';
 import { hostNetworksHealth } from './host/host-networks.ts';
 import { sharedLimitsHealth } from './host/shared-limits.ts';
 import { hybridHealth } from './hybrid/device.ts';
+import { attachmentsHealth } from './join-network/health.ts';
+import { tunnelProbesHealth } from './join-network/tunnel-probes.ts';
 import { kernelHealth } from './kernel-features.ts';
 import { mirrorsHealth } from './mirrors/health.ts';
 import { dnsCacheHealth } from './names/dns-cache.ts';

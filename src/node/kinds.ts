@@ -1,10 +1,10 @@
 /** What the agent translates into rows of its node's Open_vSwitch database: one line for each kind of fact that has rows there. */
 import type { Translation } from '../reconcile/output.ts';
 import type { Key, World } from '../store/store.ts';
-import { translateAttachments } from './attachments/attachment.ts';
 import { translateBorder } from './clusters/bridges.ts';
 import type { AgentInputs } from './facts.ts';
 import { translateChassis } from './host/chassis.ts';
+import { translateAttachments } from './join-network/attachment.ts';
 import { translateFlowExport } from './mirrors/flow-export.ts';
 import { translateMirrorSession, translateWholeNodeMirror } from './mirrors/mirror-session.ts';
 import { translateLink } from './node-links/node-links.ts';

@@ -1,7 +1,7 @@
 /** The health of a node's ProviderNetworks: those with a NIC (uplinks/), and the routed ones (routed/). */
 import type { NodeNetworkForeignAddress, NodeNetworkProviderNetwork } from '../api/index.ts';
 import type { World } from '../store/store.ts';
-import { uplinksOfNode } from '../topology/egress/provider-networks.ts';
+import { uplinksOfNode } from '../topology/uplinks/provider-networks.ts';
 import type { AgentInputs, UplinkFacts } from './facts.ts';
 import type { NodeFeature } from './feature.ts';
 import { routedState } from './routed/sessions.ts';

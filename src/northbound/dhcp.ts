@@ -3,8 +3,8 @@ import type { SubnetSpec } from '../api/index.ts';
 import { type Family, familyOf, formatAddress } from '../net/address.ts';
 import { type Cidr, formatCidr, outermost, parseCidr, parseCidrs } from '../net/cidr.ts';
 import type { Row } from '../reconcile/output.ts';
-import type { PhysicalRouterPort } from '../topology/addressing/physical-subnets.ts';
-import type { SubnetFamily, SubnetNetwork } from '../topology/addressing/subnets.ts';
+import type { SubnetFamily, SubnetNetwork } from '../topology/subnets/subnets.ts';
+import type { PhysicalRouterPort } from '../topology/uplinks/physical-subnets.ts';
 import { map, type Northbound, row } from './rows.ts';
 
 /** The port of the Vpc's router on a physical network, where the default route is another router. */

@@ -7,8 +7,8 @@ import { digestOf, markText, type Outcome, sightingMeters } from '../model/flows
 import type { Uuid } from '../ovsdb/index.ts';
 import { type Owner, type Row, splitOwner } from '../reconcile/output.ts';
 import type { World } from '../store/store.ts';
-import type { SubnetNetwork } from '../topology/addressing/subnets.ts';
 import { isObserved, isObserving } from '../topology/flows/observation.ts';
+import type { SubnetNetwork } from '../topology/subnets/subnets.ts';
 import { switchPortName } from './names.ts';
 import { aclPlaces } from './priorities.ts';
 import { afterLoadBalancing, type Columns, groupName, ipOf, type Northbound, row, uuidOf } from './rows.ts';

@@ -7,9 +7,9 @@ import { defaultName } from '../api/index.ts';
 import { isPhysical } from '../model/addressing/physical.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { Derivation, World } from '../store/store.ts';
-import { acceptedSubnetsOf, type SubnetNetwork, subnetNetwork } from '../topology/addressing/subnets.ts';
 import { peersOf } from '../topology/peerings/peerings.ts';
 import { hasPlatformAccess } from '../topology/platform-access/ranges.ts';
+import { acceptedSubnetsOf, type SubnetNetwork, subnetNetwork } from '../topology/subnets/subnets.ts';
 import { type Columns, map } from './rows.ts';
 
 /** ovn-northd writes four flows for each pair of a port with `gateway_mtu` and another port of its router, so the pairs of a Vpc are limited. */

@@ -7,7 +7,7 @@ import { isPhysical } from '../model/addressing/physical.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { World } from '../store/store.ts';
-import { physicalRouterPort } from '../topology/addressing/physical-subnets.ts';
+import { physicalRouterPort } from '../topology/uplinks/physical-subnets.ts';
 import { type Northbound, switchOf, uuidOf } from './rows.ts';
 
 /** `Logical_Switch` of a Subnet's pods. */

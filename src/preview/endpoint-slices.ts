@@ -7,7 +7,7 @@ import { ipsByTarget, targetKey } from '../model/indexes.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import { formatAddress } from '../net/address.ts';
 import { addressesOf } from '../topology/addressing/ip.ts';
-import { subnetNetwork } from '../topology/addressing/subnets.ts';
+import { subnetNetwork } from '../topology/subnets/subnets.ts';
 import type { Simulation } from './simulation.ts';
 
 const serviceName = 'kubernetes.io/service-name';

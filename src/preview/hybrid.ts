@@ -3,8 +3,8 @@ import { defaultName, type HybridOverlayOmission, type NetworkConfig } from '../
 import type { StoredObject } from '../manifests/complete.ts';
 import type { Inputs } from '../model/facts.ts';
 import { describePeer, hybridState, hybridVpc, peerAt } from '../model/hybrid/hybrid-overlay.ts';
-import { isForeign } from '../model/hybrid/own-nodes.ts';
 import { addressedPodsOfNode } from '../model/indexes.ts';
+import { isForeign } from '../model/own-nodes.ts';
 import { isInRanges, parseCidr, parseCidrs } from '../net/cidr.ts';
 import type { World } from '../store/store.ts';
 

@@ -5,7 +5,7 @@ import { complete, idOf, type StoredObject } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
 import { pooledCondition } from '../model/kubernetes/kubernetes.ts';
 import { equal } from '../store/equal.ts';
-import { nodeNumbers, storedNodeNumber } from '../topology/addressing/service-links.ts';
+import { nodeNumbers, storedNodeNumber } from '../topology/node-links/service-links.ts';
 import { gatewayServing, portsToRecord } from '../topology/services/gateway-services.ts';
 import { poolDecisions } from '../topology/services/load-balancer-pools.ts';
 import type { Simulation } from './simulation.ts';

@@ -5,12 +5,12 @@ import type { Inputs } from '../model/facts.ts';
 import { hasRequirements } from '../model/kubernetes/selector.ts';
 import { isInRanges } from '../net/cidr.ts';
 import type { World } from '../store/store.ts';
-import { selectedNamespaces } from '../topology/addressing/selected-namespaces.ts';
 import { clientEntries, clientNodesOf, vpcsReachedFrom } from '../topology/platform-access/clients.ts';
 import { clientRanges, platformRanges } from '../topology/platform-access/ranges.ts';
 import { platformPortsOf } from '../topology/platform-access/reach.ts';
 import { isPortOpen } from '../topology/policies/subnet-isolation.ts';
 import { placeOfPod } from '../topology/services/node-doors.ts';
+import { selectedNamespaces } from '../topology/subnets/selected-namespaces.ts';
 import { portText } from './words.ts';
 
 const onPorts = (ports: 'all' | readonly PortRange[] = 'all'): string =>

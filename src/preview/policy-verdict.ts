@@ -24,12 +24,12 @@ import { contains, isInRanges } from '../net/cidr.ts';
 import { parseLooseCidr } from '../net/loose.ts';
 import type { Direction, TrafficPort } from '../northbound/policy-view.ts';
 import type { Derivation, World } from '../store/store.ts';
-import { hasStrictDoors } from '../topology/addressing/enforcement.ts';
-import { attachedVpcs, joinCidrsOf } from '../topology/addressing/join-network.ts';
-import { candidates } from '../topology/addressing/subnet-selection.ts';
+import { hasStrictDoors } from '../topology/join-network/enforcement.ts';
+import { attachedVpcs, joinCidrsOf } from '../topology/join-network/join-network.ts';
 import { blockOf, strictNetworks } from '../topology/policies/node-blocks.ts';
 import { defaultGroupInterfaces, subnetOfInterface } from '../topology/policies/pod-set-members.ts';
 import { attachedVpcOf } from '../topology/services/services.ts';
+import { candidates } from '../topology/subnets/subnet-selection.ts';
 
 type Labels = Readonly<Record<string, string>>;
 

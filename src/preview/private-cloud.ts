@@ -8,8 +8,8 @@ import { hasFeature } from '../model/role.ts';
 import type { World } from '../store/store.ts';
 import { virtualAddressesOf, virtualIPsOf } from '../topology/addressing/virtual-ips.ts';
 import { ipsOfPod } from '../topology/attachments/attachments.ts';
-import { floatingWay } from '../topology/egress/floating-addresses.ts';
 import { egressOfInterface } from '../topology/egress-table/paths.ts';
+import { floatingWay } from '../topology/gateways/floating-addresses.ts';
 import { mayForward } from '../topology/peerings/forwarding.ts';
 
 /** The sum over all interfaces of a pod. */

@@ -5,10 +5,10 @@ import type { Inputs } from '../model/facts.ts';
 import type { Address } from '../net/address.ts';
 import { type Cidr, formatCidr, overlaps, parseCidr } from '../net/cidr.ts';
 import type { Derivation, World } from '../store/store.ts';
-import { acceptedSubnetsOf, subnetNetwork } from '../topology/addressing/subnets.ts';
 import { peersOf } from '../topology/peerings/peerings.ts';
 import { openPortsOf } from '../topology/policies/subnet-isolation.ts';
 import { agreedPeeringsOf } from '../topology/services/remote-peerings.ts';
+import { acceptedSubnetsOf, subnetNetwork } from '../topology/subnets/subnets.ts';
 import { portText } from './words.ts';
 
 /** What a pod reaches. */

@@ -43,10 +43,10 @@ import { nothing, type Output, whole } from '../reconcile/output.ts';
 import { Store, type World } from '../store/store.ts';
 import { addressesOf, podKeyOf, portOf } from '../topology/addressing/ip.ts';
 import { isSound } from '../topology/addressing/ip-findings.ts';
-import { needsRouterIp, routerIp } from '../topology/addressing/physical-subnets.ts';
-import { subnetNetwork } from '../topology/addressing/subnets.ts';
 import { isEstablished } from '../topology/addressing/winner.ts';
 import { implications } from '../topology/policies/implications.ts';
+import { subnetNetwork } from '../topology/subnets/subnets.ts';
+import { needsRouterIp, routerIp } from '../topology/uplinks/physical-subnets.ts';
 import { claimWrites } from './vpc-claims.ts';
 
 /** A row as it would stand in the database. */

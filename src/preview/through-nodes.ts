@@ -3,9 +3,9 @@
 import type { Inputs } from '../model/facts.ts';
 import { hasFeature } from '../model/role.ts';
 import type { World } from '../store/store.ts';
-import { hasNodePorts } from '../topology/addressing/join-network.ts';
-import { exposingNodes } from '../topology/addressing/service-links.ts';
 import { egressOfInterface } from '../topology/egress-table/paths.ts';
+import { hasNodePorts } from '../topology/join-network/join-network.ts';
+import { exposingNodes } from '../topology/node-links/service-links.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { unreachableEndpoints } from '../topology/services/service-vpcs.ts';
 import { clientNamespacesOf } from '../topology/services/shared-services.ts';

@@ -8,7 +8,7 @@ import { keyOf } from '../model/meta.ts';
 import { partKinds } from '../model/vpc-claims.ts';
 import { equal } from '../store/equal.ts';
 import type { World } from '../store/store.ts';
-import { ipsOfGateway } from '../topology/egress/gateways.ts';
+import { ipsOfGateway } from '../topology/gateways/gateways.ts';
 import { newGrants } from '../topology/self-service/grants.ts';
 
 /** The next writes, by the id of the object; `undefined` deletes it. Empty when all claims are at rest. */

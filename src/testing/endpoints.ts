@@ -8,7 +8,7 @@ import { SecurityGroup } from '../constructs/index.ts';
 import { formatAddress, parseAddress } from '../net/address.ts';
 import { shown } from '../patterns/mistakes.ts';
 import type { Simulation } from '../preview/simulation.ts';
-import { whyUnserved } from '../topology/addressing/subnet-selection.ts';
+import { whyUnserved } from '../topology/subnets/subnet-selection.ts';
 
 /**
  * An `Endpoint` is the client or the server of a simulated connection. For a host outside the cluster, pass its IP address.

@@ -3,7 +3,7 @@ import { valuesAt } from '../checks/app-objects.ts';
 import type { Traffic } from '../checks/routes.ts';
 import type { Port } from '../patterns/port.ts';
 import type { Simulation } from '../preview/simulation.ts';
-import { closedUdpPorts } from '../topology/egress/open-destinations.ts';
+import { closedUdpPorts } from '../topology/node-links/open-destinations.ts';
 import { apiServerPorts } from './other-paths.ts';
 
 /** The fields in which policies, Subnets, Services and containers write a port. */

@@ -2,7 +2,7 @@
 // how long a failover takes.
 
 import assert from 'node:assert/strict';
-import { routedLinks } from '../../src/topology/egress/provider-networks.ts';
+import { routedLinks } from '../../src/topology/uplinks/provider-networks.ts';
 import { BGPScene, bgpPeer, nodes, only, open, reaches } from '../support/bed/bgp-scene.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { underlayHostAddress as outside } from '../support/bed/external.ts';

@@ -92,7 +92,7 @@ describe('messages', () => {
     'operator/agent/kernel/drivers/firewall.ts': 'nft',
     'operator/agent/kernel/drivers/rules.ts': 'ip',
     'operator/agent/kernel/reconciler.ts': 'Node.js',
-    'operator/agent/tasks/handshakes.ts': 'Node.js',
+    'operator/agent/encryption/handshakes.ts': 'Node.js',
     'operator/cli/cluster/node-states.ts': 'the kubelet',
     'operator/cli/cluster/pod-trouble.ts': 'the container runtime',
     'operator/cli/install/pod-test.ts': 'the container runtime',

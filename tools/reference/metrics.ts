@@ -2,12 +2,12 @@
 import { Registry } from 'prom-client';
 import { bgpMetrics } from '../../operator/agent/bgp/metrics.ts';
 import { dropMetrics } from '../../operator/agent/flows/metrics.ts';
-import { outsideByteMetrics } from '../../operator/agent/gateways/byte-metrics.ts';
 import { conntrackMetrics, neighbourMetrics } from '../../operator/agent/host/metrics.ts';
+import { probeMetrics } from '../../operator/agent/join-network/tunnel-metrics.ts';
 import { kernelMetrics } from '../../operator/agent/kernel/metrics.ts';
 import { lineMetrics as agentLineMetrics } from '../../operator/agent/line-metrics.ts';
 import { addMetrics, sandboxMetrics } from '../../operator/agent/pods/metrics.ts';
-import { probeMetrics } from '../../operator/agent/tasks/tunnel-metrics.ts';
+import { outsideByteMetrics } from '../../operator/agent/qos/byte-metrics.ts';
 import { encryptionMetrics } from '../../operator/controller/encryption/encryption-metrics.ts';
 import { knownFaultMetric } from '../../operator/controller/known-faults.ts';
 import { lineMetrics } from '../../operator/controller/line-metrics.ts';

@@ -7,7 +7,7 @@ import { linkPorts } from '../../src/net/cluster-link.ts';
 import { evpnPort } from '../../src/net/evpn.ts';
 import { relayUdpPort, tunnelPorts } from '../../src/net/tunnel.ts';
 import { wireGuardPorts } from '../../src/net/wireguard.ts';
-import { probePort } from '../../src/node/attachments/tunnel-probes.ts';
+import { probePort } from '../../src/node/join-network/tunnel-probes.ts';
 import { table } from './markdown.ts';
 
 type Row = readonly [port: string, on: string, from: string, purpose: string];

@@ -3,7 +3,7 @@ import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import type { HostFacts } from '../../../src/node/facts.ts';
 import { equal } from '../../../src/store/equal.ts';
-import { hostOfEndpoint } from '../../../src/topology/addressing/host-networks.ts';
+import { hostOfEndpoint } from '../../../src/topology/host/host-networks.ts';
 
 type ServerAddress = NonNullable<HostFacts['serverAddresses']>[number];
 

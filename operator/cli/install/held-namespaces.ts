@@ -2,7 +2,7 @@
 
 import type { ManifestObject } from '../../../src/manifests/server/kinds.ts';
 import { observe } from '../../../src/preview/simulation.ts';
-import { heldBackBy } from '../../../src/topology/addressing/subnet-selection.ts';
+import { heldBackBy } from '../../../src/topology/subnets/subnet-selection.ts';
 import type { Api } from '../cluster/api.ts';
 import { clusterObjects } from '../cluster/cluster-objects.ts';
 import { openedSubnets } from './opened-subnets.ts';

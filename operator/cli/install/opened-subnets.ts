@@ -4,8 +4,8 @@ import { findCondition } from '../../../src/api/conditions.ts';
 import type { Condition } from '../../../src/api/index.ts';
 import type { ManifestObject } from '../../../src/manifests/server/kinds.ts';
 import { observe } from '../../../src/preview/simulation.ts';
-import { subnetFinding } from '../../../src/topology/addressing/subnets.ts';
 import { leavesByNodeLink } from '../../../src/topology/egress/egress.ts';
+import { subnetFinding } from '../../../src/topology/subnets/subnets.ts';
 import type { Finding } from './preflight.ts';
 
 /** One warning for each Subnet that is refused now, and whose pods will reach the outside after the upgrade. */

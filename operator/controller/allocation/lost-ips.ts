@@ -18,7 +18,7 @@ import type { OvsdbClient } from '../../../src/ovsdb/index.ts';
 import { readStamp } from '../../../src/reconcile/ownership.ts';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import type { Store } from '../../../src/store/store.ts';
-import type { SubnetNetwork } from '../../../src/topology/addressing/subnets.ts';
+import type { SubnetNetwork } from '../../../src/topology/subnets/subnets.ts';
 
 /** The IPs of running pods that only OVN_Northbound still knows. Must be read before the controller deletes rows without an object. */
 export function ipsOfOrphanedPorts(store: Store<Inputs>, database: OvsdbClient, installation: string): IPFacts[] {

@@ -7,7 +7,7 @@ import { recreatedIPLabels } from '../../../src/allocation/backup-exclusion.ts';
 import { apiVersion, systemNamespace } from '../../../src/api/index.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
-import { needsRouterIp, routerIp } from '../../../src/topology/addressing/physical-subnets.ts';
+import { needsRouterIp, routerIp } from '../../../src/topology/uplinks/physical-subnets.ts';
 import { Stage, type StageContext } from '../stage.ts';
 
 /** The stage. */

@@ -6,7 +6,7 @@
 import { classLabel } from '../../../src/api/group.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
-import { servingClaim } from '../../../src/topology/addressing/claimed-namespaces.ts';
+import { servingClaim } from '../../../src/topology/subnets/claimed-namespaces.ts';
 import { Semaphore } from '../../process/semaphore.ts';
 import type { StageContext } from '../stage.ts';
 

@@ -1,7 +1,7 @@
 /** Whether the nodes at the ends of a packet have what OVN has decided: ovn-trace knows the databases, and no Open vSwitch. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Inputs } from '../../../src/model/facts.ts';
-import { chassisOfNode } from '../../../src/node/attachments/node-attachments.ts';
+import { chassisOfNode } from '../../../src/node/join-network/node-attachments.ts';
 import type { OvsdbClient } from '../../../src/ovsdb/index.ts';
 import type { World } from '../../../src/store/store.ts';
 

@@ -1,6 +1,6 @@
 /** Remembers the relay ports of shared Services. */
 import { type Relay, recentRelaysKey } from '../../../src/model/relays.ts';
-import { sharesServices } from '../../../src/topology/addressing/service-links.ts';
+import { sharesServices } from '../../../src/topology/node-links/service-links.ts';
 import { currentRelays } from '../../../src/topology/services/relay-ports.ts';
 import { RelayMemory } from '../../process/relay-memory.ts';
 import { Stage, type StageContext } from '../stage.ts';

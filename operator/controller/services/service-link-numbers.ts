@@ -1,5 +1,5 @@
 /** Gives each node its number on the service links. */
-import { nodeNumbers, storedNodeNumber } from '../../../src/topology/addressing/service-links.ts';
+import { nodeNumbers, storedNodeNumber } from '../../../src/topology/node-links/service-links.ts';
 import { patchAt, Stage, type StageContext } from '../stage.ts';
 
 /** The stage. */

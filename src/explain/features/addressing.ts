@@ -3,9 +3,9 @@
 import type { Subnet } from '../../api/index.ts';
 import { partKinds, partsOfKind } from '../../model/vpc-claims.ts';
 import { parseCidr } from '../../net/cidr.ts';
-import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { pathsOfSubnet } from '../../topology/egress-table/paths.ts';
 import { peersOf } from '../../topology/peerings/peerings.ts';
+import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 import { addressReport } from '../address-report.ts';
 import { idsOf } from '../causes.ts';
 import type { Cluster, FeatureView } from '../feature-view.ts';

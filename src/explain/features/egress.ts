@@ -3,8 +3,8 @@
 import type { Egress, Gateway, IP } from '../../api/index.ts';
 import { keyOf } from '../../model/facts.ts';
 import { egressWay } from '../../topology/egress/egress-gateways.ts';
-import { floatingWay } from '../../topology/egress/floating-addresses.ts';
-import { providerNodes } from '../../topology/egress/provider-networks.ts';
+import { floatingWay } from '../../topology/gateways/floating-addresses.ts';
+import { providerNodes } from '../../topology/uplinks/provider-networks.ts';
 import { idsOf } from '../causes.ts';
 import type { Cluster, FeatureView } from '../feature-view.ts';
 import { entriesOf } from '../page/problems.ts';

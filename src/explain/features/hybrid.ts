@@ -2,7 +2,7 @@
 
 import type { HybridOverlayOmission, NetworkConfig } from '../../api/index.ts';
 import { hybridState } from '../../model/hybrid/hybrid-overlay.ts';
-import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import { disconnection } from '../../preview/hybrid.ts';
 import { readyFault, splitId } from '../causes.ts';
 import type { FeatureView } from '../feature-view.ts';

@@ -2,9 +2,9 @@
 
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { isForeign } from '../../model/hybrid/own-nodes.ts';
 import { attachmentsOfNamespace, ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { isRunning } from '../../model/kubernetes/kubernetes.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import { hasFeature } from '../../model/role.ts';
 import { familyName } from '../../net/address.ts';
 import { hybridWays } from '../../preview/hybrid.ts';
@@ -12,9 +12,9 @@ import { type PodNetwork, podNetwork } from '../../preview/pod-network.ts';
 import { reachedText } from '../../preview/reached-ranges.ts';
 import { closedBySubnet, isSubnetDefault } from '../../preview/words.ts';
 import type { World } from '../../store/store.ts';
-import { claimOfPods } from '../../topology/addressing/claimed-namespaces.ts';
-import { candidates, whyUnserved } from '../../topology/addressing/subnet-selection.ts';
 import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
+import { claimOfPods } from '../../topology/subnets/claimed-namespaces.ts';
+import { candidates, whyUnserved } from '../../topology/subnets/subnet-selection.ts';
 import { conditionOf, idsOf, splitId } from '../causes.ts';
 import type { Fault, FeatureView, KnownCluster } from '../feature-view.ts';
 import { abandonedPodFault } from './machines.ts';

@@ -1,6 +1,6 @@
 /** The data of the topology page: how pods get out of their Vpcs, and what is wrong. Read from the objects and their conditions. */
 
-import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import type { Cluster } from '../feature-view.ts';
 import { type FeaturePicture, featureViews } from '../features/index.ts';
 import { others, problemIn } from './problems.ts';

@@ -2,7 +2,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { formatCidr, isInRanges } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { forwardedRanges } from '../../topology/addressing/enforcement.ts';
+import { forwardedRanges } from '../../topology/join-network/enforcement.ts';
 import type { PacketAnswer } from './answer.ts';
 import type { DoorQuestion, Passage } from './doors.ts';
 import { Names } from './names.ts';

@@ -5,7 +5,7 @@
 
 import { type InspectionPacket, systemNamespace } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import { hasFeature } from '../../model/role.ts';
 import { familyOf } from '../../net/address.ts';
 import { isInRanges, parseCidrs } from '../../net/cidr.ts';
@@ -16,8 +16,8 @@ import { serviceOnNode } from '../../node/services/service-on-node.ts';
 import type { Forward, Target, Way } from '../../node/services/ways.ts';
 import { appliesSnat } from '../../node/services/ways.ts';
 import type { World } from '../../store/store.ts';
-import { forwardedRanges, forwardingAddress } from '../../topology/addressing/enforcement.ts';
-import { attachedVpcs } from '../../topology/addressing/join-network.ts';
+import { forwardedRanges, forwardingAddress } from '../../topology/join-network/enforcement.ts';
+import { attachedVpcs } from '../../topology/join-network/join-network.ts';
 import { gatewayServing } from '../../topology/services/gateway-services.ts';
 import { exposingVpc, nodesServing } from '../../topology/services/offers-in-status.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';

@@ -5,7 +5,7 @@ import { parseAddress } from '../../net/address.ts';
 import { macOf } from '../../net/mac.ts';
 import { physicalPortName } from '../../northbound/names.ts';
 import type { World } from '../../store/store.ts';
-import { floatingWay } from '../../topology/egress/floating-addresses.ts';
+import { floatingWay } from '../../topology/gateways/floating-addresses.ts';
 import type { End } from './ends.ts';
 
 /** Where such a packet enters, and where it leads. */

@@ -9,11 +9,11 @@ import { addressIn } from '../../preview/plan/reach-probes.ts';
 import { platformRefusal } from '../../preview/platform-access.ts';
 import { type Party, partyPodOf, policyVerdict } from '../../preview/policy-verdict.ts';
 import type { World } from '../../store/store.ts';
-import { candidates } from '../../topology/addressing/subnet-selection.ts';
 import { platformVpcAt } from '../../topology/platform-access/ranges.ts';
 import { isAgainstPlatformAccess } from '../../topology/platform-access/reach.ts';
 import { hostPortsAt } from '../../topology/services/node-doors.ts';
 import { serviceRoutes } from '../../topology/services/services.ts';
+import { candidates } from '../../topology/subnets/subnet-selection.ts';
 import type { PacketAnswer } from './answer.ts';
 import { behindNodePort, type End, endAt, sameFamily } from './ends.ts';
 

@@ -6,8 +6,8 @@ import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { additionalIpsOfPod, isUnrequested } from '../../topology/attachments/attachments.ts';
+import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 
 /** The interface of an IP, if answers must name it because a reader would otherwise assume the other plugin's eth0. */
 export const shownInterface = (world: World<Inputs>, ip: string | undefined): string | undefined =>

@@ -8,7 +8,7 @@ import { isPhysical } from '../../model/addressing/physical.ts';
 import { ipMigratingTo, ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { hybridVpc } from '../../model/hybrid/hybrid-overlay.ts';
-import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import {
   borderName,
   linkPortName,
@@ -28,17 +28,17 @@ import { physicalPortName } from '../../northbound/names.ts';
 import { disconnection } from '../../preview/hybrid.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, macOfIp, portOf } from '../../topology/addressing/ip.ts';
-import { joinNetworkOf } from '../../topology/addressing/join-network.ts';
-import { physicalRouterPort } from '../../topology/addressing/physical-subnets.ts';
-import { serviceLinkPorts, serviceLinkRouter } from '../../topology/addressing/service-links.ts';
-import { type SubnetNetwork, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { additionalIpsOfPod, isUnrequested } from '../../topology/attachments/attachments.ts';
 import { nodesThroughVpc, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
+import { joinNetworkOf } from '../../topology/join-network/join-network.ts';
+import { serviceLinkPorts, serviceLinkRouter } from '../../topology/node-links/service-links.ts';
 import { clusterName } from '../../topology/peerings/remote.ts';
 import type { GatewayServing } from '../../topology/services/gateway-services.ts';
 import { doorAddresses, exposedAtNodePort } from '../../topology/services/node-doors.ts';
 import { offeredServices } from '../../topology/services/offered-services.ts';
 import { type AgreedPeering, peeringTowards } from '../../topology/services/remote-peerings.ts';
+import { type SubnetNetwork, subnetNetwork } from '../../topology/subnets/subnets.ts';
+import { physicalRouterPort } from '../../topology/uplinks/physical-subnets.ts';
 import { behindNodePort, type End, endAt, forwarderOf, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
 import { floatingEntry } from './floating.ts';
 import { sendingInterface } from './interfaces.ts';

@@ -3,7 +3,7 @@
 import { defaultName } from '../../api/index.ts';
 import { familyOf } from '../../net/address.ts';
 import { platformRefusal } from '../../preview/platform-access.ts';
-import { hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { hasNodePorts } from '../../topology/join-network/join-network.ts';
 import { platformVpcAt } from '../../topology/platform-access/ranges.ts';
 import { isAgainstPlatformAccess } from '../../topology/platform-access/reach.ts';
 import { platformRoutes } from '../../topology/services/platform-services.ts';

@@ -11,7 +11,6 @@ import { closedBySubnet, isSubnetDefault } from '../../preview/words.ts';
 import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import { addressesOf } from '../../topology/addressing/ip.ts';
-import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
 import { egressOfInterface } from '../../topology/egress-table/paths.ts';
 import { reachesPeer } from '../../topology/peerings/peerings.ts';
@@ -20,6 +19,7 @@ import { isPortOpen, openPortsOf } from '../../topology/policies/subnet-isolatio
 import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { peeringTowards } from '../../topology/services/remote-peerings.ts';
 import { type Backend, serviceRoutes } from '../../topology/services/services.ts';
+import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 import { isItself, isOwnNode } from './observation.ts';
 import { type Known, lastingLabels } from './workloads.ts';
 

@@ -9,9 +9,9 @@ import { aclPlaces } from '../../northbound/priorities.ts';
 import { groupName, ipOf, joinSwitchOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row, Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { hasNodePorts, joinCidrsOf } from '../../topology/addressing/join-network.ts';
 import { decidedAnnouncements } from '../../topology/bgp/announcements.ts';
 import { egressOf } from '../../topology/egress/egress.ts';
+import { hasNodePorts, joinCidrsOf } from '../../topology/join-network/join-network.ts';
 
 /** The rows of one BGPPeer. An entry that is not in effect holds up no other. */
 export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {

@@ -12,14 +12,14 @@ import { switchPortName } from '../../northbound/names.ts';
 import { gatewayRouterOf, groupName, map, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import { type Contribution, nothing, type Row, type Translation } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { matchesNat } from '../../topology/egress/carriers.ts';
 import { everything } from '../../topology/egress/egress.ts';
 import { egressWay } from '../../topology/egress/egress-gateways.ts';
-import type { GatewayWay } from '../../topology/egress/gateways.ts';
 import { egressNatPriority, gatewayRouterPriority } from '../../topology/egress/priorities.ts';
 import { snatAddress } from '../../topology/egress/snat.ts';
 import { egressRules } from '../../topology/egress-table/gateway-rules.ts';
 import type { EgressRule } from '../../topology/egress-table/rule.ts';
+import { matchesNat } from '../../topology/gateways/carriers.ts';
+import type { GatewayWay } from '../../topology/gateways/gateways.ts';
 
 /** The rows of one Egress. */
 export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {

@@ -7,12 +7,12 @@ import { verdict } from '../../model/verdict.ts';
 import { bothFamilies, familyName } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { acceptedSubnetsOf, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { type EgressWay, egressWay } from '../../topology/egress/egress-gateways.ts';
-import { carriersTrouble } from '../../topology/egress/gateway-health.ts';
 import { type PodCount, podsOfEgress } from '../../topology/egress/selected-pods.ts';
 import { visibleAddresses } from '../../topology/egress/snat.ts';
+import { carriersTrouble } from '../../topology/gateways/gateway-health.ts';
 import { withUnservedPods } from '../../topology/hybrid/unserved-pods.ts';
+import { acceptedSubnetsOf, subnetNetwork } from '../../topology/subnets/subnets.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
 

@@ -2,8 +2,8 @@
 
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { northboundFeatures } from '../../model/ovn-facts.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import { verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { flowExportsOfNode, missingVpcs, samplesAcls } from '../../topology/flows/flow-exports.ts';

@@ -11,10 +11,10 @@ import { formatCidr } from '../../net/cidr.ts';
 import { gatewayRouterOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
-import type { SubnetNetwork } from '../../topology/addressing/subnets.ts';
 import { everything } from '../../topology/egress/egress.ts';
-import { isLinkLocal, nextHopsOf } from '../../topology/egress/next-hops.ts';
+import { isLinkLocal, nextHopsOf } from '../../topology/gateways/next-hops.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
+import type { SubnetNetwork } from '../../topology/subnets/subnets.ts';
 
 /** The routes, and the BFD sessions that watch their next hops. */
 export function nextHopRows(

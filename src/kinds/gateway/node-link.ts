@@ -14,7 +14,7 @@ import { gatewayRouterOf, map, type Northbound, row, uuidOf } from '../../northb
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { everything } from '../../topology/egress/egress.ts';
-import type { GatewayWay } from '../../topology/egress/gateways.ts';
+import type { GatewayWay } from '../../topology/gateways/gateways.ts';
 
 /** The switch, its ports, and the router's external port and default routes. */
 export function nodeLinkRows(

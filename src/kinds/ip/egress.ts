@@ -12,12 +12,12 @@ import { gatewayRouterOf, groupName, type Northbound, row, uuidOf } from '../../
 import type { Contribution, Row } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { candidatesOf } from '../../topology/addressing/virtual-ips.ts';
-import { matchesNat } from '../../topology/egress/carriers.ts';
 import { egressWay, presentCarriers } from '../../topology/egress/egress-gateways.ts';
-import { withoutFloating } from '../../topology/egress/floating-addresses.ts';
-import type { GatewayWay } from '../../topology/egress/gateways.ts';
 import { egressesOfIP, egressesOfVpc } from '../../topology/egress/selected-pods.ts';
 import { snatAddress } from '../../topology/egress/snat.ts';
+import { matchesNat } from '../../topology/gateways/carriers.ts';
+import { withoutFloating } from '../../topology/gateways/floating-addresses.ts';
+import type { GatewayWay } from '../../topology/gateways/gateways.ts';
 
 const hasEgresses: Derivation<Inputs, boolean> = {
   name: 'hasEgresses',

@@ -7,9 +7,9 @@ import { hasFeature } from '../../model/role.ts';
 import { type Address, familyName, formatAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, portOf } from '../../topology/addressing/ip.ts';
-import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { isUnrequested } from '../../topology/attachments/attachments.ts';
-import type { Translated } from '../../topology/egress/floating-addresses.ts';
+import type { Translated } from '../../topology/gateways/floating-addresses.ts';
+import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 
 /** Why an address leads nowhere now. */
 export function whyIdle(world: World<Inputs>, ip: IPFacts): string {

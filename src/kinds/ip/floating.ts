@@ -13,7 +13,7 @@ import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { hairpinAddresses } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import { egressTableRows } from '../../northbound/egress-table.ts';
-import { floatingSides, rateRows } from '../../northbound/outside-rates.ts';
+import { floatingSides, rateRows } from '../../northbound/qos/outside-rates.ts';
 import {
   floatingPodsOf,
   gatewayRouterOf,
@@ -30,13 +30,13 @@ import { addressesOf, portOf } from '../../topology/addressing/ip.ts';
 import { ipFinding, isComplete, isSound } from '../../topology/addressing/ip-findings.ts';
 import { ipReferences } from '../../topology/addressing/ip-references.ts';
 import { sharedAddressFinding } from '../../topology/addressing/shared-addresses.ts';
-import { subnetNetwork } from '../../topology/addressing/subnets.ts';
-import { floatingWay, type Translated } from '../../topology/egress/floating-addresses.ts';
-import { gatewayTrouble } from '../../topology/egress/gateway-health.ts';
 import { natPriority } from '../../topology/egress/priorities.ts';
 import { floatingRules } from '../../topology/egress-table/gateway-rules.ts';
+import { floatingWay, type Translated } from '../../topology/gateways/floating-addresses.ts';
+import { gatewayTrouble } from '../../topology/gateways/gateway-health.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { translatingNode } from '../../topology/services/distributed-addresses.ts';
+import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
 import { idleFamily, unusedInterfaceNote, whyHeld, whyIdle } from './floating-notes.ts';

@@ -12,12 +12,12 @@ import { map, type Northbound, row } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { presentPodKey } from '../../topology/addressing/ip.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
-import { physicalRouterPort } from '../../topology/addressing/physical-subnets.ts';
-import type { SubnetFamily, SubnetNetwork } from '../../topology/addressing/subnets.ts';
 import { rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
 import { throughTunnels } from '../../topology/encryption/state.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
+import type { SubnetFamily, SubnetNetwork } from '../../topology/subnets/subnets.ts';
+import { physicalRouterPort } from '../../topology/uplinks/physical-subnets.ts';
 
 /** The row of each family. A port without a running machine has none, and uses the Subnet's options. */
 export function guestDhcpRows(

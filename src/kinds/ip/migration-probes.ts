@@ -9,10 +9,10 @@ import { ipOf, type Northbound, row } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { podKeyOf, portOf } from '../../topology/addressing/ip.ts';
-import { hasNodePorts } from '../../topology/addressing/join-network.ts';
-import { remoteProberOf } from '../../topology/addressing/migration-probes.ts';
-import { firstProbeSourcePort, serviceLinkPorts } from '../../topology/addressing/service-links.ts';
 import { guestPodAmong, podsOf } from '../../topology/addressing/virtual-machines.ts';
+import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { remoteProberOf } from '../../topology/migrations/migration-probes.ts';
+import { firstProbeSourcePort, serviceLinkPorts } from '../../topology/node-links/service-links.ts';
 
 /** The ACL that admits the probes of a migrating machine's other node; no row at other times. */
 export function migrationProbeRows(

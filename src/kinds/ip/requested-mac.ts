@@ -6,7 +6,7 @@ import type { Inputs, IPFacts } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, incomingPod, macOfIp, podKeyOf } from '../../topology/addressing/ip.ts';
 import { hasFixedMac, isMacFree, macToAdopt, requestedMac } from '../../topology/addressing/requested-macs.ts';
-import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 
 /** A port that is up, and drops what its virtual machine sends: KubeVirt gives the guest the MAC of its template. */
 export function otherMac(world: World<Inputs>, ip: IPFacts): Verdict | undefined {

@@ -18,9 +18,9 @@ import {
 import { type Contribution, nothing, type Row, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, macOfIp, portOf } from '../../topology/addressing/ip.ts';
-import { type SubnetNetwork, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { candidatesOf, holdersOf, virtualPorts } from '../../topology/addressing/virtual-ips.ts';
 import { groupsOfIP } from '../../topology/policies/pod-set-members.ts';
+import { type SubnetNetwork, subnetNetwork } from '../../topology/subnets/subnets.ts';
 import { egressGroups, egressNatRows } from './egress.ts';
 
 /** The rows of one virtual IP. */

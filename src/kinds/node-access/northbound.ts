@@ -15,8 +15,8 @@ import { nothing, type Translation } from '../../reconcile/output.ts';
 import { stampName } from '../../reconcile/ownership.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf, hasNodePorts, joinCidrsOf } from '../../topology/addressing/join-network.ts';
 import { istioProbeSources, nodeLocalRanges } from '../../topology/egress/node-local.ts';
+import { configOf, hasNodePorts, joinCidrsOf } from '../../topology/join-network/join-network.ts';
 import { hasNodeDoors } from '../../topology/services/node-doors.ts';
 
 /** So many nodes share an ACL on average, at most. All nodes read an ACL again when one of its nodes changes. */

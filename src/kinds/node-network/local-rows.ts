@@ -1,8 +1,8 @@
 /** How far a node's own rows are in its Open_vSwitch database. */
 import type { Verdict } from '../../api/index.ts';
-import { noAddressesYet } from '../../node/attachments/health.ts';
 import { type AgentInputs, local } from '../../node/facts.ts';
 import { switchIsSilent } from '../../node/host/health.ts';
+import { noAddressesYet } from '../../node/join-network/health.ts';
 import { uplinkOwner } from '../../node/uplinks/uplink.ts';
 import type { World } from '../../store/store.ts';
 

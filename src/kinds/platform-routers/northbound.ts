@@ -11,7 +11,7 @@ import { everything, formatCidr } from '../../net/cidr.ts';
 import { platformLinkAddresses } from '../../net/internal-ranges.ts';
 import { linkLocalOf, macOf } from '../../net/mac.ts';
 import { asMasked } from '../../net/masks.ts';
-import { chassisOfNode } from '../../node/attachments/node-attachments.ts';
+import { chassisOfNode } from '../../node/join-network/node-attachments.ts';
 import { platformRouterName } from '../../northbound/names.ts';
 import { observed } from '../../northbound/observed.ts';
 import {
@@ -38,8 +38,8 @@ import {
 } from '../../northbound/rows.ts';
 import { nothing, type Row, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { configOf, joinNetworkOf } from '../../topology/addressing/join-network.ts';
 import { platformPriority, routerPriority } from '../../topology/egress/priorities.ts';
+import { configOf, joinNetworkOf } from '../../topology/join-network/join-network.ts';
 import { routerNodes } from '../../topology/platform-access/clients.ts';
 import { platformRanges, platformVpcs } from '../../topology/platform-access/ranges.ts';
 

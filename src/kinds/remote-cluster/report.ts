@@ -4,13 +4,13 @@ import type { Inputs } from '../../model/facts.ts';
 import { missingConfig } from '../../model/role.ts';
 import { type Finding, trueFor, verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
 import { borderFinding, borderNodes } from '../../topology/clusters/border-nodes.ts';
 import { offerTo } from '../../topology/clusters/offer.ts';
 import { agreement, type Remote, remote, remoteFinding } from '../../topology/clusters/remote-clusters.ts';
 import { remoteNodes } from '../../topology/clusters/remote-nodes.ts';
 import { servicesOfferedTo } from '../../topology/clusterset/offered-exports.ts';
 import { isImpaired } from '../../topology/health/fitness.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import type { Report } from '../kind.ts';
 
 /** The status of one RemoteCluster. */

@@ -11,7 +11,7 @@ import { aclPlaces } from '../../northbound/priorities.ts';
 import { aclInGroup, ipOf, type Northbound } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasNodePorts, joinNetworkOf } from '../../topology/addressing/join-network.ts';
+import { hasNodePorts, joinNetworkOf } from '../../topology/join-network/join-network.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { type ServiceInVpc, serviceInVpcs } from '../../topology/services/service-vpcs.ts';

@@ -1,16 +1,16 @@
 /** The slots of a Subnet in OVN_Northbound: for each a `Port_Group` that pods join, and its `QoS` rows (docs/decisions/limits.md). */
 
 import type { Inputs } from '../../model/facts.ts';
-import { limitedPortsOf, limitRows, peerSetRows, slotGroupOf, slotKey } from '../../northbound/limit-rows.ts';
 import { limitsPortName } from '../../northbound/names.ts';
 import { hasPodSwitch, podSwitchOf } from '../../northbound/pod-switch.ts';
+import { limitedPortsOf, limitRows, peerSetRows, slotGroupOf, slotKey } from '../../northbound/qos/limit-rows.ts';
 import { groupName, map, type Northbound, row } from '../../northbound/rows.ts';
 import { nothing, type Row, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { stretchOf } from '../../topology/addressing/evpn.ts';
-import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { stretchOf } from '../../topology/evpn/evpn.ts';
 import { ceilingProfile, isLimiting, profileLimits } from '../../topology/qos/qos.ts';
 import { slotCounts } from '../../topology/qos/slots.ts';
+import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 
 /** With EVPN, ovn-northd 26.03.1 reads the first address of each port, and can crash if there is none. This is the MAC of 0.0.0.0, which no pod gets. */
 const anchorMac = '0a:58:00:00:00:00';

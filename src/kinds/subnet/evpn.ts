@@ -7,7 +7,7 @@ import { aclPlaces } from '../../northbound/priorities.ts';
 import { ipOf, map, type Northbound, row, switchOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { stretchOf } from '../../topology/addressing/evpn.ts';
+import { stretchOf } from '../../topology/evpn/evpn.ts';
 
 /** Its part of `Logical_Switch.other_config`. */
 export function evpnConfig(world: World<Inputs>, name: string): ReadonlyMap<string, string> {

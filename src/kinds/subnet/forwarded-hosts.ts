@@ -8,8 +8,8 @@ import { gatewayRouterOf, ipOf, type Northbound, row, switchOf } from '../../nor
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { type ForwardedHosts, forwardedHostsOf } from '../../topology/egress/forwarded-hosts.ts';
-import type { GatewayWay } from '../../topology/egress/gateways.ts';
 import { snatAddress } from '../../topology/egress/snat.ts';
+import type { GatewayWay } from '../../topology/gateways/gateways.ts';
 
 /** The rows; none unless the Subnet has the next hop of a route with `forwarding`. */
 export function forwardedRows(

@@ -8,9 +8,9 @@ import { switchesOf } from '../../northbound/nodes.ts';
 import { answeringPodsOf, floatingPodsOf, type Northbound, uuidOf } from '../../northbound/rows.ts';
 import type { Contribution } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { gatewaysIn } from '../../topology/egress/egress.ts';
-import { gatewayEnds } from '../../topology/egress/gateways.ts';
+import { gatewayEnds } from '../../topology/gateways/gateways.ts';
+import { hasNodePorts } from '../../topology/join-network/join-network.ts';
 import { type AnswerPort, answerPorts } from '../../topology/services/gateway-endpoints.ts';
 
 /** A Gateway, and the ports from which pods answer through it. */

@@ -8,11 +8,11 @@ import type { Finding } from '../../model/verdict.ts';
 import { parseAddress } from '../../net/address.ts';
 import { type Cidr, contains, formatCidr, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { neighbourFinding } from '../../topology/addressing/subnets.ts';
-import { overlapWithVpc } from '../../topology/egress/gateways.ts';
+import { overlapWithVpc } from '../../topology/gateways/gateways.ts';
 import { peersOf } from '../../topology/peerings/peerings.ts';
 import { obstacle, ownRanges } from '../../topology/peerings/ranges.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
+import { neighbourFinding } from '../../topology/subnets/subnets.ts';
 
 /** A range in force, and the one that is to replace it. */
 interface Step {

@@ -7,7 +7,7 @@ import { aclPlaces } from '../../northbound/priorities.ts';
 import { groupName, joinSwitchOf, map, type Northbound, row } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { hasNodePorts } from '../../topology/join-network/join-network.ts';
 
 const rangesIn = (world: World<Inputs>, subnet: string): readonly string[] =>
   world.derive(hybridSubnet, '') === subnet ? world.derive(peerRanges, '').map(({ range }) => formatCidr(range)) : [];

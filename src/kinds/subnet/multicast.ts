@@ -5,7 +5,7 @@
 import { formatAddress } from '../../net/address.ts';
 import { linkLocalOf } from '../../net/mac.ts';
 import { map } from '../../northbound/rows.ts';
-import type { SubnetNetwork } from '../../topology/addressing/subnets.ts';
+import type { SubnetNetwork } from '../../topology/subnets/subnets.ts';
 
 /** `Logical_Switch.other_config` of a Subnet whose Vpc sends multicast to members only. */
 export function multicastConfig({ families, routerMac }: SubnetNetwork): ReadonlyMap<string, string> {

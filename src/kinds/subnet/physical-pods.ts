@@ -30,16 +30,16 @@ import {
 import { unservedRows } from '../../northbound/unhandled-service-ips.ts';
 import type { Contribution, Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { hasNodePorts } from '../../topology/addressing/join-network.ts';
-import { nodeAddresses } from '../../topology/addressing/physical-nodes.ts';
-import { type PhysicalRouterPort, physicalRouterPort } from '../../topology/addressing/physical-subnets.ts';
-import type { SubnetNetwork } from '../../topology/addressing/subnets.ts';
 import { nodesThroughVpc, overlayMtu, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
 import { subnetRules } from '../../topology/egress-table/subnet-rules.ts';
 import { throughTunnels } from '../../topology/encryption/state.ts';
+import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { nodeAddresses } from '../../topology/join-network/node-addresses.ts';
 import { unservedCidrs } from '../../topology/services/cluster-services.ts';
 import { doorAddresses } from '../../topology/services/node-doors.ts';
 import { guardedServices } from '../../topology/services/source-ranges.ts';
+import type { SubnetNetwork } from '../../topology/subnets/subnets.ts';
+import { type PhysicalRouterPort, physicalRouterPort } from '../../topology/uplinks/physical-subnets.ts';
 import { localnetPort } from './external.ts';
 import { sourceRangeRows } from './source-ranges.ts';
 

@@ -6,7 +6,7 @@ import type { Finding } from '../../model/verdict.ts';
 import { formatAddress } from '../../net/address.ts';
 import { formatCidr, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { freeDefaultPriority, subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { freeDefaultPriority, subnetNetwork } from '../../topology/subnets/subnets.ts';
 import { growthFinding } from './growth.ts';
 import { referenceFinding } from './references.ts';
 

@@ -6,7 +6,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { map } from '../../northbound/rows.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 
 /** A derivation of its own, so that other changes of the NetworkConfig concern no Subnet. */
 const isEnabled: Derivation<Inputs, boolean> = {

@@ -6,8 +6,8 @@ import { formatCidr, parseCidrs, without } from '../../net/cidr.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
 import { ipOf, type Northbound, row, switchOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
-import type { SubnetNetwork } from '../../topology/addressing/subnets.ts';
 import type { GuardedService } from '../../topology/services/source-ranges.ts';
+import type { SubnetNetwork } from '../../topology/subnets/subnets.ts';
 
 /** The rows: one for each Service and family that refuses some address of the Subnet. */
 export function sourceRangeRows(

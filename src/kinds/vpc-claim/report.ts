@@ -8,9 +8,8 @@ import { keyOf } from '../../model/meta.ts';
 import { firstNames, trueFor, verdict } from '../../model/verdict.ts';
 import { isUndecided, partName } from '../../model/vpc-claims.ts';
 import type { World } from '../../store/store.ts';
-import { classNameOf, servingClaim } from '../../topology/addressing/claimed-namespaces.ts';
 import { podsInSubnets } from '../../topology/addressing/shares.ts';
-import { activeNodeAddresses } from '../../topology/egress/node-gateways.ts';
+import { activeNodeAddresses } from '../../topology/gateways/node-gateways.ts';
 import { misplacedVerdict, olderPodsVerdict } from '../../topology/misplaced-pods/eviction.ts';
 import { podsElsewhere } from '../../topology/misplaced-pods/misplaced-pods.ts';
 import { droppingNextHop } from '../../topology/peerings/dropping-hops.ts';
@@ -21,6 +20,7 @@ import { claimRefusal } from '../../topology/self-service/grants.ts';
 import { holdingsOf, isClaimUsed, remainingParts } from '../../topology/self-service/holdings.ts';
 import { classFinding, nameTaken, withdrawnFeature } from '../../topology/self-service/requests.ts';
 import { offerFinding } from '../../topology/services/offered-services.ts';
+import { classNameOf, servingClaim } from '../../topology/subnets/claimed-namespaces.ts';
 import type { Report } from '../kind.ts';
 import { inUse } from '../programmed.ts';
 

@@ -9,7 +9,7 @@ import { type Finding, type ObjectId, trueFor, verdict } from '../../model/verdi
 import { grantsOfClass } from '../../model/vpc-claims.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import { freeBlocks, largestFree } from '../../topology/self-service/grants.ts';
 import type { Report } from '../kind.ts';
 import { inUse } from '../programmed.ts';

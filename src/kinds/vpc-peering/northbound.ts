@@ -7,8 +7,8 @@ import { egressTableRows } from '../../northbound/egress-table.ts';
 import { type Northbound, routerOf, row } from '../../northbound/rows.ts';
 import { nothing, type Row, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
 import { peeringRules, withoutRoute } from '../../topology/egress-table/peering-rules.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import { type PeeringSide, peering, remotePeering } from '../../topology/peerings/peerings.ts';
 import { borderRows } from './border-rows.ts';
 

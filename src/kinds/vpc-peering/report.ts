@@ -6,8 +6,8 @@ import { missingConfig } from '../../model/role.ts';
 import { type Finding, verdict } from '../../model/verdict.ts';
 import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
 import { clusterLink, linkActivity, tunnelOf } from '../../topology/clusters/links.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import {
   type Peering,
   type PeeringSide,

@@ -7,7 +7,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { serviceLinkPortName } from '../../model/port-names.ts';
 import { clientAliasRouter, sharedRelayAddresses } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
-import { chassisOfNode } from '../../node/attachments/node-attachments.ts';
+import { chassisOfNode } from '../../node/join-network/node-attachments.ts';
 import { relayGroupOf } from '../../northbound/balancers.ts';
 import { serviceLinkSwitchName } from '../../northbound/names.ts';
 import { sizeCheckTowardsNodes } from '../../northbound/path-mtu.ts';
@@ -21,7 +21,7 @@ import {
   serviceLinkCidrs,
   serviceLinkPorts,
   serviceLinkRouter,
-} from '../../topology/addressing/service-links.ts';
+} from '../../topology/node-links/service-links.ts';
 import { canShare, offeredServices, servicesInEffect } from '../../topology/services/offered-services.ts';
 import { clientsOfVpc } from '../../topology/services/shared-services.ts';
 import { tenantRouterCidrs, tenantSources } from '../../topology/services/tenant-sources.ts';

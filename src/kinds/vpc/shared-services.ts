@@ -14,8 +14,8 @@ import type { Uuid } from '../../ovsdb/index.ts';
 import type { Row } from '../../reconcile/output.ts';
 import { stampName } from '../../reconcile/ownership.ts';
 import type { World } from '../../store/store.ts';
-import { serviceLinkPorts } from '../../topology/addressing/service-links.ts';
-import { clientSelectorsOf, selectedClients } from '../../topology/addressing/shared-clients.ts';
+import { serviceLinkPorts } from '../../topology/node-links/service-links.ts';
+import { clientSelectorsOf, selectedClients } from '../../topology/node-links/shared-clients.ts';
 import { clientsOfVpc, sharedRelays } from '../../topology/services/shared-services.ts';
 
 /** The rows of a Vpc that can share Services. */

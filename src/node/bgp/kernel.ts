@@ -7,8 +7,8 @@ import { bothFamilies } from '../../net/address.ts';
 import { type Cidr, formatCidr, outermost } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { offersOf } from '../../topology/bgp/prefixes.ts';
-import { nodeAttachments } from '../attachments/node-attachments.ts';
 import type { AgentInputs } from '../facts.ts';
+import { nodeAttachments } from '../join-network/node-attachments.ts';
 import { routedDevices } from '../routed/uplinks.ts';
 import { entriesOfSpeaker, learnsFamily, nodeSpeaker, type Speaker } from './speaker.ts';
 

@@ -6,11 +6,11 @@ import type { Finding } from '../../model/verdict.ts';
 import { bothFamilies, type Family, familyName, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { type Cidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
 import { type Entry, entriesInForce } from '../../topology/bgp/announcements.ts';
 import { type PeerSession, peersOfNode, routerName, routerTaken } from '../../topology/bgp/peers.ts';
-import { nodeAttachments } from '../attachments/node-attachments.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import { nodeAttachments } from '../join-network/node-attachments.ts';
 
 /** The other end of a session: an address, a NIC (unnumbered), or a link-local address on a NIC. */
 export type Neighbour =

@@ -6,8 +6,8 @@ import { type ByService, byService, membersOf, membersOnlyIn } from '../../model
 import { formatAddress } from '../../net/address.ts';
 import { type Cidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { reachedByVpc } from '../../topology/claims/peered-ranges.ts';
+import { hasNodePorts } from '../../topology/join-network/join-network.ts';
 import { hasNodeDoors } from '../../topology/services/node-doors.ts';
 import { servingVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService, isForwarded, serviceRoutes } from '../../topology/services/services.ts';

@@ -10,7 +10,7 @@ import { type ByService, byService, membersOf, membersOnlyIn } from '../../model
 import { familyOf } from '../../net/address.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { wantsStrict } from '../../topology/addressing/enforcement.ts';
+import { wantsStrict } from '../../topology/join-network/enforcement.ts';
 import { exposingVpc } from '../../topology/services/offers-in-status.ts';
 import { addressesOfService, isForwarded, serviceRoutes } from '../../topology/services/services.ts';
 import { sharedRoutes } from '../services/relayed-routes.ts';

@@ -9,7 +9,7 @@ import { bothFamilies, familyOf } from '../../net/address.ts';
 import { formatCidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
 import { relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import type { AgentInputs } from '../facts.ts';
 import { encapsulationOf, tunnelAddressOf } from '../host/chassis.ts';
 import { isOwnTunnelPort } from '../host/tunnel-guard.ts';

@@ -6,9 +6,9 @@ import { bothFamilies } from '../../net/address.ts';
 import { formatCidr, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
-import { forwardingAddress } from '../../topology/addressing/enforcement.ts';
-import { nodeAttachments } from '../attachments/node-attachments.ts';
+import { forwardingAddress } from '../../topology/join-network/enforcement.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import { nodeAttachments } from '../join-network/node-attachments.ts';
 import { nodeEgress } from './node-egress.ts';
 
 /**

@@ -3,8 +3,8 @@ import type { KernelObject, RouteMtu } from '../../kernel/objects.ts';
 import { hasPhysicalPorts } from '../../model/addressing/physical.ts';
 import type { World } from '../../store/store.ts';
 import { encryptionState } from '../../topology/encryption/state.ts';
-import { nodeAttachments } from '../attachments/node-attachments.ts';
 import type { AgentInputs } from '../facts.ts';
+import { nodeAttachments } from '../join-network/node-attachments.ts';
 import { ipOfSandbox } from '../pods/sandbox-ip.ts';
 
 /** The objects, by the key of the sandbox or the node's interface. */

@@ -2,7 +2,7 @@
 import type { NodeNetworkEncryption } from '../../api/index.ts';
 import { wireGuardNote } from '../../kernel/wireguard.ts';
 import type { EncryptionState } from '../../model/encryption.ts';
-import { ownNodes } from '../../model/hybrid/own-nodes.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { tunnelPorts } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';

@@ -9,9 +9,9 @@ import { familyOf } from '../../net/address.ts';
 import { evpnDevices } from '../../net/evpn.ts';
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { subnetFamily } from '../../topology/addressing/subnet-ranges.ts';
 import { entriesInForce } from '../../topology/bgp/announcements.ts';
 import { peersOfNode } from '../../topology/bgp/peers.ts';
+import { subnetFamily } from '../../topology/subnets/subnet-ranges.ts';
 import type { AgentInputs } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
 

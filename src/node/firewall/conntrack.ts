@@ -4,7 +4,7 @@ import { type KernelObject, sysctl, table } from '../../kernel/objects.ts';
 import { hasFeature } from '../../model/role.ts';
 import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { kernelDatapath } from '../host/datapath.ts';
 import { nodeServices } from '../services/node-services.ts';

@@ -4,8 +4,8 @@
  */
 
 import type { Inputs } from '../../model/facts.ts';
-import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { nameHash } from '../../model/name-hash.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { type Duty, isImpaired, judge, rankOf } from '../../topology/health/fitness.ts';

@@ -4,7 +4,7 @@ import type { SeenRoute } from '../../kernel/link-diff.ts';
 import { agentProtocol } from '../../kernel/marks.ts';
 import { parseHostNetworks } from '../../model/addressing/host-networks.ts';
 import { parseCidr } from '../../net/cidr.ts';
-import { hostNetworkOf } from '../../topology/addressing/host-networks.ts';
+import { hostNetworkOf } from '../../topology/host/host-networks.ts';
 import type { HostFacts } from '../facts.ts';
 import { cutBy, networksOfRoute } from './host-networks.ts';
 

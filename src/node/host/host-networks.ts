@@ -8,8 +8,8 @@ import { type HostNetwork, parseHostNetworks, wouldCut } from '../../model/addre
 import { hasFeature } from '../../model/role.ts';
 import { type Cidr, isInRanges, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { centralAddresses, hostNetworkOf, withoutServiceAddresses } from '../../topology/addressing/host-networks.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
+import { centralAddresses, hostNetworkOf, withoutServiceAddresses } from '../../topology/host/host-networks.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import { type AgentInputs, type HostRoute, local } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
 

@@ -3,7 +3,7 @@ import { cniCablePrefix, linkDevicePrefixes } from '../../kernel/marks.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { hasFeature } from '../../model/role.ts';
 import type { World } from '../../store/store.ts';
-import { routedLinks } from '../../topology/egress/provider-networks.ts';
+import { routedLinks } from '../../topology/uplinks/provider-networks.ts';
 
 /** How the names of the node's ends of node links begin. */
 export const cablePrefixOf = (world: World<Inputs>): string =>

@@ -3,8 +3,8 @@ import { chain, set } from '../../kernel/nft.ts';
 import { type KernelObject, link, route, sysctl, type Table, table } from '../../kernel/objects.ts';
 import { hybridDevice as device } from '../../net/hybrid.ts';
 import type { World } from '../../store/store.ts';
-import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import { nodeAttachments } from '../join-network/node-attachments.ts';
 import { type HybridEnd, hybridEnd } from './device.ts';
 
 /** The objects; `undefined` while the node's interfaces into Vpcs are not known. */

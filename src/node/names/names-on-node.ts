@@ -4,7 +4,7 @@ import { compare } from '../../model/precedence.ts';
 import { byService, entriesOf } from '../../model/service-shards.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import { domainNames } from '../../topology/names/learned-addresses.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import type { AgentInputs } from '../facts.ts';

@@ -22,7 +22,13 @@ import { cableOf, nodeGatewayAddresses } from '../../net/link-addresses.ts';
 import { asNetwork } from '../../net/text.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf, hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { exposesServices, subnetsLeavingByLink } from '../../topology/egress/egress.ts';
+import { keepsClientAddresses } from '../../topology/egress-table/reply-paths.ts';
+import { gatewayLinkNumber } from '../../topology/gateways/node-gateways.ts';
+import { configOf, hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { domainNames } from '../../topology/names/learned-addresses.ts';
+import { nodeLinkNumber } from '../../topology/node-links/node-link-numbers.ts';
+import { openDestinations } from '../../topology/node-links/open-destinations.ts';
 import {
   exposesOn,
   hasServiceLink,
@@ -30,21 +36,15 @@ import {
   nodesOnLink,
   serviceLinkEnd,
   storedNodeNumber,
-} from '../../topology/addressing/service-links.ts';
-import { listedClients, type SharedClient } from '../../topology/addressing/shared-clients.ts';
-import { fallbackMtu, subnetNetwork } from '../../topology/addressing/subnets.ts';
-import { nodeLinkNumber } from '../../topology/claims/node-link-numbers.ts';
-import { exposesServices, subnetsLeavingByLink } from '../../topology/egress/egress.ts';
-import { gatewayLinkNumber } from '../../topology/egress/node-gateways.ts';
-import { openDestinations } from '../../topology/egress/open-destinations.ts';
-import { keepsClientAddresses } from '../../topology/egress-table/reply-paths.ts';
-import { domainNames } from '../../topology/names/learned-addresses.ts';
+} from '../../topology/node-links/service-links.ts';
+import { listedClients, type SharedClient } from '../../topology/node-links/shared-clients.ts';
 import { dnsService, isAroundDns } from '../../topology/services/dns-service.ts';
 import { offeredBy, offeringVpcs } from '../../topology/services/offers-in-status.ts';
 import { type RelayedList, relaysOf } from '../../topology/services/relay-ports.ts';
 import { attachedVpcOf, endpointsOfService, isForwarded } from '../../topology/services/services.ts';
 import { clientsOfService } from '../../topology/services/shared-services.ts';
 import { tenantSources } from '../../topology/services/tenant-sources.ts';
+import { fallbackMtu, subnetNetwork } from '../../topology/subnets/subnets.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { cablePrefixOf } from '../host/link-names.ts';
 import { interfaceKeys } from '../ownership.ts';

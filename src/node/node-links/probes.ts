@@ -9,8 +9,8 @@ import { claimedAddresses } from '../../model/indexes.ts';
 import { isRunning } from '../../model/kubernetes/kubernetes.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { apiServerAddresses } from '../../topology/addressing/host-networks.ts';
-import { hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { apiServerAddresses } from '../../topology/host/host-networks.ts';
+import { hasNodePorts } from '../../topology/join-network/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import type { Assignment } from '../pods/pod-assignment.ts';
 

@@ -4,9 +4,9 @@ import { refusalOf } from '../../model/role-refusals.ts';
 import { remark } from '../../model/verdict.ts';
 import { asNetwork } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { apiServerAddresses } from '../../topology/addressing/host-networks.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
 import { isOnRequest } from '../../topology/attachments/attachments.ts';
+import { apiServerAddresses } from '../../topology/host/host-networks.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
 

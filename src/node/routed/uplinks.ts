@@ -15,13 +15,13 @@ import { formatCidr, isInRanges, isWithin, networkOfOne } from '../../net/cidr.t
 import { innerRange } from '../../net/cluster-link.ts';
 import { internalRanges, wireGuardAddress } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { routedLinks, uplinksOfNode } from '../../topology/egress/provider-networks.ts';
-import { nodeAttachments } from '../attachments/node-attachments.ts';
+import { routedLinks, uplinksOfNode } from '../../topology/uplinks/provider-networks.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { withNeededForwarding } from '../host/forwarding.ts';
 import { cutBy, foreignPodRanges, hostNetworks } from '../host/host-networks.ts';
 import { cablesOf, routedDeviceOf } from '../host/link-names.ts';
 import { hybridEnd } from '../hybrid/device.ts';
+import { nodeAttachments } from '../join-network/node-attachments.ts';
 
 /** One routed uplink of a node. */
 export interface RoutedUplink {

@@ -5,7 +5,7 @@ import type { Inputs } from '../../model/facts.ts';
 import type { PodFacts } from '../../model/kubernetes/kubernetes.ts';
 import { type Family, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { nodeAttachments } from '../attachments/node-attachments.ts';
+import { nodeAttachments } from '../join-network/node-attachments.ts';
 import { type Forward, hidden, kept } from './ways.ts';
 
 /** The ports of a node that lead to one of its own pods (`namespace/name`), in a Vpc that it is attached to. */

@@ -11,8 +11,8 @@ import { compare } from '../../model/precedence.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { routedClaims } from '../../topology/claims/held.ts';
+import { hasNodePorts } from '../../topology/join-network/join-network.ts';
 import { isLabelled } from '../../topology/services/balanced-by-ovn.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { exposingVpc, isOffered, nodesServing } from '../../topology/services/offers-in-status.ts';
@@ -30,8 +30,8 @@ import {
   type ServiceRoute,
   serviceRoutes,
 } from '../../topology/services/services.ts';
-import { type NodeAttachment, nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local as thisNode } from '../facts.ts';
+import { type NodeAttachment, nodeAttachments } from '../join-network/node-attachments.ts';
 import { exposedForwards } from './exposed-services.ts';
 import {
   type Affinity,

@@ -7,7 +7,7 @@ import { type Table, table } from '../../kernel/objects.ts';
 import { bothFamilies } from '../../net/address.ts';
 import { formatCidr, outermost, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import type { AgentInputs } from '../facts.ts';
 
 /** The table, if a pool has ranges. Its chains run after DNAT, and after the chains that reject connections to a Service without endpoints. */

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import { compare } from '../../model/precedence.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { chassisMacsKey } from '../ownership.ts';
 import { isAttached } from './uplink.ts';

@@ -4,7 +4,7 @@ import type { NodeNetworkProviderNetwork } from '../../api/index.ts';
 import { isRoutedDevice } from '../../kernel/marks.ts';
 import type { Card } from '../../kernel/nic.ts';
 import { type Role, roleIn, roleRefusal } from '../../model/role.ts';
-import type { Uplink } from '../../topology/egress/provider-networks.ts';
+import type { Uplink } from '../../topology/uplinks/provider-networks.ts';
 import type { UplinkMemory } from '../facts.ts';
 
 /** A state of an uplink, with its reason. */

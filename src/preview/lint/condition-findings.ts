@@ -6,7 +6,7 @@ import { nameOf, ownKind } from '../../manifests/complete.ts';
 import type { ManifestDocument, ManifestObject } from '../../manifests/documents.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { ObjectId } from '../../model/verdict.ts';
-import { servingNamespace } from '../../topology/addressing/subnet-selection.ts';
+import { servingNamespace } from '../../topology/subnets/subnet-selection.ts';
 import type { Simulation } from '../simulation.ts';
 import { unknownSurroundings } from '../surroundings.ts';
 import type { LintFinding } from './field-findings.ts';

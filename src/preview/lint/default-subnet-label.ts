@@ -6,10 +6,10 @@ import type { Inputs } from '../../model/facts.ts';
 import { hasRequirements } from '../../model/kubernetes/selector.ts';
 import { firstNames } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
-import { isFenced } from '../../topology/addressing/claimed-namespaces.ts';
-import { hasNodePorts } from '../../topology/addressing/join-network.ts';
-import { selectedNamespaces } from '../../topology/addressing/selected-namespaces.ts';
-import { servingNamespace } from '../../topology/addressing/subnet-selection.ts';
+import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { isFenced } from '../../topology/subnets/claimed-namespaces.ts';
+import { selectedNamespaces } from '../../topology/subnets/selected-namespaces.ts';
+import { servingNamespace } from '../../topology/subnets/subnet-selection.ts';
 import type { Severity } from './field-findings.ts';
 import type { ServingFinding } from './serving.ts';
 

@@ -5,7 +5,7 @@ import type { ManifestObject } from '../../manifests/documents.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { type Cidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import {
   egressRanges,
   isInside,

@@ -7,7 +7,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import { parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import { wrongHostWarning } from '../../topology/platform-access/wrong-hosts.ts';
 import type { ServingFinding } from './serving.ts';
 

@@ -6,7 +6,7 @@ import { bothFamilies } from '../../net/address.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import type { Direction } from '../../northbound/policy-view.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { forwardedRanges, hasStrictDoors, isStrictIn, rangeMode } from '../../topology/addressing/enforcement.ts';
+import { forwardedRanges, hasStrictDoors, isStrictIn, rangeMode } from '../../topology/join-network/enforcement.ts';
 import { blockOf, hasAny, hasNode, type NodeInVpc, nodesInVpc } from '../../topology/policies/node-blocks.ts';
 import { isProtected } from '../../topology/policies/notices.ts';
 import { isolatedBy, limits, setsOfPod } from '../../topology/policies/pod-set-members.ts';

@@ -2,11 +2,11 @@
 
 import type { ManifestObject } from '../../manifests/documents.ts';
 import { paced, type Tick } from '../../manifests/tick.ts';
-import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import { hasFeature } from '../../model/role.ts';
 import type { Uuid } from '../../ovsdb/index.ts';
 import { equal } from '../../store/equal.ts';
-import { awaitedNetwork, candidates } from '../../topology/addressing/subnet-selection.ts';
+import { awaitedNetwork, candidates } from '../../topology/subnets/subnet-selection.ts';
 import { interfaceNetworks, podNetwork } from '../pod-network.ts';
 import type { SimulatedRow, Simulation } from '../simulation.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';

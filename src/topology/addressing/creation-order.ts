@@ -12,10 +12,10 @@ import { claimedAddresses, ipsByAddress, ipsByTarget, podsOfMachine, targetOf } 
 import { keyOf } from '../../model/meta.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { refusesDefaultSubnet } from './default-subnet-label.ts';
+import { configOf } from '../join-network/join-network.ts';
+import { refusesDefaultSubnet } from '../subnets/default-subnet-label.ts';
+import { candidates } from '../subnets/subnet-selection.ts';
 import { ipPhase, podKeyOf } from './ip.ts';
-import { configOf } from './join-network.ts';
-import { candidates } from './subnet-selection.ts';
 import { mayClaim } from './winner.ts';
 
 /** A pod counts as deployed together with an object if it was created at most this many seconds before the object. */

@@ -7,10 +7,10 @@ import { floatingByTarget } from '../../model/indexes.ts';
 import { precedes } from '../../model/precedence.ts';
 import type { Family } from '../../net/address.ts';
 import type { Derivation } from '../../store/store.ts';
+import { permission } from '../subnets/subnet-selection.ts';
+import { subnetNetwork } from '../subnets/subnets.ts';
 import { predatesSecondFamily } from './ip.ts';
 import { isEligible } from './ip-faults.ts';
-import { permission } from './subnet-selection.ts';
-import { subnetNetwork } from './subnets.ts';
 
 /** The floating addresses that an interface can't have, each with the IP that goes before it. */
 export const refusedFloating: Derivation<Inputs, ReadonlyMap<string, string>, [target: string]> = {

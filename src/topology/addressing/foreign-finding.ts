@@ -3,7 +3,7 @@ import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { claimedAddresses, claimedMac } from '../../model/indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
-import { foreignAddresses } from './foreign-addresses.ts';
+import { foreignAddresses } from '../subnets/foreign-addresses.ts';
 import { portOf } from './ip.ts';
 
 /** The finding for an IP that does not run yet, if a host has one of its addresses. */

@@ -3,7 +3,7 @@
 import { isAllocated } from '../../model/addressing/ip-facts.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { describePeer, hybridSubnet, peerAt } from '../../model/hybrid/hybrid-overlay.ts';
-import { ownNodes } from '../../model/hybrid/own-nodes.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 

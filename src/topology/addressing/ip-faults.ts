@@ -12,12 +12,12 @@ import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
+import { poolFinding } from '../subnets/subnet-pools.ts';
+import { familyFor, type SubnetNetwork, subnetNetwork } from '../subnets/subnets.ts';
 import { foreignFinding } from './foreign-finding.ts';
 import { hybridFinding } from './hybrid-finding.ts';
 import { isOfGateway } from './ip.ts';
 import { byRecreation, ipReferences } from './ip-references.ts';
-import { poolFinding } from './subnet-pools.ts';
-import { familyFor, type SubnetNetwork, subnetNetwork } from './subnets.ts';
 import { establishedHolder, isEstablished, mayClaim, rivalOf } from './winner.ts';
 
 /** The fault of an IP that no other new IP has a part in. */

@@ -11,14 +11,14 @@ import { claimedAddresses, claimedMac, ipsByTarget, ipsOfShare, targetOf } from 
 import { precedes } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { configOf } from '../join-network/join-network.ts';
+import { poolRefusal } from '../subnets/subnet-pools.ts';
+import { type SubnetNetwork, subnetNetwork } from '../subnets/subnets.ts';
 import { refusedFloating } from './floating-targets.ts';
 import { lacksAddress, namesAddress, portOf, predatesSecondFamily } from './ip.ts';
 import { addressFinding, conflict, isEligible, ownFault } from './ip-faults.ts';
 import { ipReferences } from './ip-references.ts';
-import { configOf } from './join-network.ts';
 import { isLeftOver } from './stateful-sets.ts';
-import { poolRefusal } from './subnet-pools.ts';
-import { type SubnetNetwork, subnetNetwork } from './subnets.ts';
 import { contestAmong, firstOf, isEstablished, mayClaim } from './winner.ts';
 
 /** Why an IP is not accepted. */

@@ -8,9 +8,9 @@ import type { Inputs } from '../../model/facts.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import { type Finding, notInstalled } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf } from './join-network.ts';
-import { permission } from './subnet-selection.ts';
-import { subnetFinding, subnetNetwork } from './subnets.ts';
+import { configOf } from '../join-network/join-network.ts';
+import { permission } from '../subnets/subnet-selection.ts';
+import { subnetFinding, subnetNetwork } from '../subnets/subnets.ts';
 
 /** What a Subnet is to the IPs that name it. */
 interface NamedSubnet {

@@ -7,7 +7,7 @@ import type { Keeper } from '../../model/kubernetes/stateful-sets.ts';
 import { keyOf } from '../../model/meta.ts';
 import { parseAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
-import { familyFor, subnetNetwork } from './subnets.ts';
+import { familyFor, subnetNetwork } from '../subnets/subnets.ts';
 import { establishedHolder, rivalOf } from './winner.ts';
 
 /** How long such an IP waits for its owner: a restore may create the IPs hours before the rest. */

@@ -3,7 +3,7 @@ import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { ipsByMac } from '../../model/indexes.ts';
 import type { World } from '../../store/store.ts';
-import { subnetNetwork } from './subnets.ts';
+import { subnetNetwork } from '../subnets/subnets.ts';
 
 /**
  * The MAC that a pod wants on an interface; `undefined` if any will do.

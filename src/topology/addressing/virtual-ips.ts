@@ -5,9 +5,9 @@ import { ipsOfShare, virtualIPsOfShare } from '../../model/indexes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import { formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { subnetNetwork } from '../subnets/subnets.ts';
 import { addressesOf, ipPhase, portOf, presentPodKey } from './ip.ts';
 import { isSound } from './ip-findings.ts';
-import { subnetNetwork } from './subnets.ts';
 
 /** One address of a virtual IP. OVN needs a port for each. */
 export interface VirtualPort {

@@ -6,7 +6,7 @@ import { ipsOfMachine, podsOfMachine } from '../../model/indexes.ts';
 import type { Keeper } from '../../model/kubernetes/stateful-sets.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { World } from '../../store/store.ts';
-import { permission } from './subnet-selection.ts';
+import { permission } from '../subnets/subnet-selection.ts';
 
 /** For whom the IP of a pod that runs a virtual machine is retained: the VirtualMachine, or its instance if it has none. */
 export function machineOf(world: World<Inputs>, { meta, virtualMachine }: Inputs['Pod']): Keeper | undefined {

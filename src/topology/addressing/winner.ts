@@ -5,8 +5,8 @@ import type { Inputs } from '../../model/facts.ts';
 import { ipsByAddress, ipsByMac } from '../../model/indexes.ts';
 import { byAge, incumbency } from '../../model/precedence.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { permission } from '../subnets/subnet-selection.ts';
 import { portOf } from './ip.ts';
-import { permission } from './subnet-selection.ts';
 
 /**
  * Of several IPs that want the same, the winner is the one whose port has the address in the database, then the one

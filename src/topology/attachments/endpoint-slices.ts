@@ -23,7 +23,7 @@ import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { presentPodKey } from '../addressing/ip.ts';
-import { inheritsReadiness, migratingEndpoints } from '../addressing/migrating-endpoints.ts';
+import { inheritsReadiness, migratingEndpoints } from '../migrations/migrating-endpoints.ts';
 import { podsOfAttachment } from './attachments.ts';
 
 /** The API server refuses a slice with more. */

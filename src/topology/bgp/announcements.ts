@@ -11,12 +11,12 @@ import type { Finding } from '../../model/verdict.ts';
 import { type Cidr, cidrsOf, overlaps, parseRange } from '../../net/cidr.ts';
 import { inFamily } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { stretchOf } from '../addressing/evpn.ts';
-import { hostNetworkOverlap } from '../addressing/host-networks.ts';
-import { hasNodePorts } from '../addressing/join-network.ts';
 import { subnetClaims } from '../claims/held.ts';
 import { describeClash, firstClash } from '../claims/ranges.ts';
 import { egressOf, leavesByNodeLink } from '../egress/egress.ts';
+import { stretchOf } from '../evpn/evpn.ts';
+import { hostNetworkOverlap } from '../host/host-networks.ts';
+import { hasNodePorts } from '../join-network/join-network.ts';
 import { rangesInForce } from '../services/load-balancer-pools.ts';
 
 /** An entry of `announce` that is in effect. */

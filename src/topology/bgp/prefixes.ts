@@ -8,7 +8,7 @@ import { formatAddress, parseAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidrs } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { gatewayWay } from '../egress/gateways.ts';
+import { gatewayWay } from '../gateways/gateways.ts';
 import { ofBalancedServices } from '../services/balanced-shards.ts';
 import { nodesServing } from '../services/offers-in-status.ts';
 import { endpointsOfService, isForwarded } from '../services/services.ts';

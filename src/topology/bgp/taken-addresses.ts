@@ -3,9 +3,9 @@ import type { Inputs } from '../../model/facts.ts';
 import { isRouted } from '../../model/routed.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { usedNetworks } from '../addressing/host-networks.ts';
-import { externalSubnetsWith } from '../addressing/pool-overlap.ts';
+import { usedNetworks } from '../host/host-networks.ts';
 import { holderFor } from '../services/external-ips.ts';
+import { externalSubnetsWith } from '../subnets/pool-overlap.ts';
 
 const routerAddresses: Derivation<Inputs, ReadonlySet<string>> = {
   name: 'routerAddresses',

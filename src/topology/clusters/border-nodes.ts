@@ -7,10 +7,10 @@ import { familyOf } from '../../net/address.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import { tunnelOverhead } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { reportedChassis } from '../addressing/chassis-names.ts';
-import { configOf } from '../addressing/join-network.ts';
-import { nodeObstacle, weight } from '../egress/gateway-placement.ts';
+import { nodeObstacle, weight } from '../gateways/gateway-placement.ts';
 import { type Fitness, fitnessOf, isImpaired, rankOf } from '../health/fitness.ts';
+import { reportedChassis } from '../host/chassis-names.ts';
+import { configOf } from '../join-network/join-network.ts';
 import { isForeignAddress } from './heard.ts';
 import { remote } from './remote-clusters.ts';
 

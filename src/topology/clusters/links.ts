@@ -5,7 +5,7 @@ import { borderPortName } from '../../model/port-names.ts';
 import { familyOf } from '../../net/address.ts';
 import { innerAddress, linkKey, linkRoom } from '../../net/cluster-link.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { nodeOfChassis } from '../egress/gateway-placement.ts';
+import { nodeOfChassis } from '../gateways/gateway-placement.ts';
 import { isImpaired, rankOf } from '../health/fitness.ts';
 import { remotePeering } from '../peerings/peerings.ts';
 import type { RemotePeering } from '../peerings/remote.ts';

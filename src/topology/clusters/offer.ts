@@ -5,10 +5,10 @@ import { compare } from '../../model/precedence.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import { isPublicKey } from '../../net/wireguard.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf } from '../addressing/join-network.ts';
-import { smallestMtuIn } from '../addressing/subnets.ts';
 import { throughTunnels } from '../encryption/state.ts';
+import { configOf } from '../join-network/join-network.ts';
 import { remotePeeringsWith } from '../peerings/peerings.ts';
+import { smallestMtuIn } from '../subnets/subnets.ts';
 import { borderNodes } from './border-nodes.ts';
 import { ownEncryption, remote } from './remote-clusters.ts';
 

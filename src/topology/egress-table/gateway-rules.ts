@@ -5,13 +5,13 @@ import { keyOf } from '../../model/meta.ts';
 import { formatAddress } from '../../net/address.ts';
 import { canonicalCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { nexthopsOf } from '../egress/carriers.ts';
 import { egressWay, presentCarriers } from '../egress/egress-gateways.ts';
-import { floatingWay } from '../egress/floating-addresses.ts';
-import { type GatewayWay, gatewayWay } from '../egress/gateways.ts';
 import { routerPriority } from '../egress/priorities.ts';
 import { egressesOfVpc } from '../egress/selected-pods.ts';
 import { type SnatSpec, visibleAddresses } from '../egress/snat.ts';
+import { nexthopsOf } from '../gateways/carriers.ts';
+import { floatingWay } from '../gateways/floating-addresses.ts';
+import { type GatewayWay, gatewayWay } from '../gateways/gateways.ts';
 import { type AnswerPort, answerPorts } from '../services/gateway-endpoints.ts';
 import { type EgressRule, inEachFamily, type Path, type Traffic } from './rule.ts';
 

@@ -4,9 +4,9 @@ import type { Inputs } from '../../model/facts.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { portAddresses } from '../addressing/physical-nodes.ts';
 import { nodeLocalRanges } from '../egress/node-local.ts';
 import { routerPriority } from '../egress/priorities.ts';
+import { portAddresses } from '../join-network/node-addresses.ts';
 import { type EgressRule, inEachFamily } from './rule.ts';
 
 /** The part of a rule that sends the packets of a node's pods to that node. */

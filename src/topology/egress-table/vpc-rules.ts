@@ -4,13 +4,13 @@ import type { Inputs } from '../../model/facts.ts';
 import { canonicalCidrs, formatCidr, parseCidrs, without } from '../../net/cidr.ts';
 import { linkEnds } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
-import { configOf, hasNodePorts, joinNetworkOf } from '../addressing/join-network.ts';
-import { isMulticastJoined } from '../addressing/multicast.ts';
-import { serviceLinkRanges } from '../addressing/service-links.ts';
 import { defaultRoutes, exposesServices, gatewaysIn, hasWayOut } from '../egress/egress.ts';
 import { routerPriority } from '../egress/priorities.ts';
+import { configOf, hasNodePorts, joinNetworkOf } from '../join-network/join-network.ts';
+import { serviceLinkRanges } from '../node-links/service-links.ts';
 import { linkNetworks, unservedCidrs } from '../services/cluster-services.ts';
 import { tenantRangesIn } from '../services/tenant-sources.ts';
+import { isMulticastJoined } from '../subnets/multicast.ts';
 import { type EgressRule, inEachFamily } from './rule.ts';
 
 /** The rules; none if nothing can leave the Vpc. */

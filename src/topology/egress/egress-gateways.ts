@@ -6,9 +6,9 @@ import { keyOf } from '../../model/meta.ts';
 import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { carriersOf, gatewayListFinding, notReady, waysOf } from './carriers.ts';
-import type { GatewayWay } from './gateways.ts';
-import { gatewayEnds } from './gateways.ts';
+import { carriersOf, gatewayListFinding, notReady, waysOf } from '../gateways/carriers.ts';
+import type { GatewayWay } from '../gateways/gateways.ts';
+import { gatewayEnds } from '../gateways/gateways.ts';
 import { serviceSource } from './snat-service.ts';
 
 /**

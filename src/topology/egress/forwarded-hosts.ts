@@ -5,8 +5,8 @@ import type { Family } from '../../net/address.ts';
 import { formatCidr, isInRanges, outermost, parseCidrs, without } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { holderOfAddress } from '../addressing/ip-findings.ts';
-import { subnetNetwork } from '../addressing/subnets.ts';
 import { forwardedByHop } from '../peerings/forwarding.ts';
+import { subnetNetwork } from '../subnets/subnets.ts';
 import { egressOf } from './egress.ts';
 import { egressesOfNamespace } from './selected-pods.ts';
 

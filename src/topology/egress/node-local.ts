@@ -6,8 +6,8 @@ import type { Inputs } from '../../model/facts.ts';
 import { type Cidr, formatCidr, outermost, parseCidr, parseCidrs, without } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation } from '../../store/store.ts';
-import { configOf, hasNodePorts } from '../addressing/join-network.ts';
-import { sharingVpcs } from '../addressing/service-links.ts';
+import { configOf, hasNodePorts } from '../join-network/join-network.ts';
+import { sharingVpcs } from '../node-links/service-links.ts';
 
 /** In its ambient mode, Istio translates the source of a kubelet's probes to these addresses. */
 export const istioProbeSources = { ipv4: '169.254.7.127', ipv6: 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff' } as const;

@@ -9,11 +9,11 @@ import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, networkOfOne, parseCidrs } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
-import { configOf, hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
-import { nodeAddresses } from '../addressing/physical-nodes.ts';
-import { serviceLinkRanges } from '../addressing/service-links.ts';
-import { fallbackMtu, subnetNetwork } from '../addressing/subnets.ts';
 import { reachedFromSubnet } from '../claims/peered-ranges.ts';
+import { configOf, hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { nodeAddresses } from '../join-network/node-addresses.ts';
+import { serviceLinkRanges } from '../node-links/service-links.ts';
+import { fallbackMtu, subnetNetwork } from '../subnets/subnets.ts';
 import { nodeLocalRanges } from './node-local.ts';
 
 /** Ranges of Services, nodes, other Subnets of a Vpc and its peers, for the pods of one Subnet. */

@@ -12,10 +12,10 @@ import { byAge } from '../../model/precedence.ts';
 import { isWithin } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { ipPhase, presentPodKey } from '../addressing/ip.ts';
-import { matchesNat } from './carriers.ts';
+import { matchesNat } from '../gateways/carriers.ts';
+import { floatingIPsOf, withoutFloating } from '../gateways/floating-addresses.ts';
 import { egressOf } from './egress.ts';
 import { egressWay } from './egress-gateways.ts';
-import { floatingIPsOf, withoutFloating } from './floating-addresses.ts';
 import { egressPriority } from './priorities.ts';
 
 /** An Egress among those of its Vpc. */

@@ -7,8 +7,8 @@ import type { Finding } from '../../model/verdict.ts';
 import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { holderOfAddress } from '../addressing/ip-findings.ts';
-import { waysOf } from './carriers.ts';
-import type { GatewayWay } from './gateways.ts';
+import { waysOf } from '../gateways/carriers.ts';
+import type { GatewayWay } from '../gateways/gateways.ts';
 
 /** What an Egress gets from its Service. No field is set while the Service waits for its address. */
 export interface ServiceSource {

@@ -4,7 +4,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { bothFamilies, type Family } from '../../net/address.ts';
 import { type Cidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
 import { familyOfText, inFamily } from '../../net/text.ts';
-import type { GatewayWay } from './gateways.ts';
+import type { GatewayWay } from '../gateways/gateways.ts';
 
 /** The spec of an Egress, or a Subnet's `egress`. */
 export type SnatSpec = Partial<Inputs['Egress']['spec'] & Inputs['Subnet']['spec']['egress']>;

@@ -8,7 +8,7 @@ import { formatAddress, parseAddress } from '../../net/address.ts';
 import { isPublicKey } from '../../net/wireguard.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf } from '../addressing/join-network.ts';
+import { configOf } from '../join-network/join-network.ts';
 import { encryptionState, isEncryptionWanted, keyOf } from './state.ts';
 
 /** The decision on all nodes. */

@@ -1,12 +1,12 @@
 /** What the controller knows of encryption on all nodes. */
 import type { EncryptionState } from '../../model/encryption.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import { familyOf } from '../../net/address.ts';
 import { tunnelOverhead } from '../../net/tunnel.ts';
 import { wireGuardRoom } from '../../net/wireguard.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf } from '../addressing/join-network.ts';
+import { configOf } from '../join-network/join-network.ts';
 import type { Member, Situation } from './phases.ts';
 import { awaitsKeys, encryptionState, isEncryptionWanted, keyOf, keysDigest, newestGeneration } from './state.ts';
 

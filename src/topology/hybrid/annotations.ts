@@ -1,7 +1,7 @@
 /** The annotations that the controller writes on a Node, so that the agents of foreign nodes send to it. */
 import type { Inputs } from '../../model/facts.ts';
 import { type Annotations, announcedAnnotation, writtenAnnotations } from '../../model/hybrid/hybrid-annotations.ts';
-import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { protocols } from './agents.ts';

@@ -3,8 +3,8 @@ import type { HybridOverlayOmission, HybridOverlayPeer } from '../../api/index.t
 import { isAllocated } from '../../model/addressing/ip-facts.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { describePeer, endpointName, hybridState } from '../../model/hybrid/hybrid-overlay.ts';
-import { isForeign, ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { claimedAddresses, ipsByAddress, ipsOfSubnet } from '../../model/indexes.ts';
+import { isForeign, ownNodes } from '../../model/own-nodes.ts';
 import { compare } from '../../model/precedence.ts';
 import { formatAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, isInRanges, outermost, parseCidr, parseCidrs } from '../../net/cidr.ts';

@@ -5,11 +5,11 @@
 
 import type { HybridOverlay } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { isForeign, ownNodes } from '../../model/hybrid/own-nodes.ts';
+import { isForeign, ownNodes } from '../../model/own-nodes.ts';
 import { hasFeature } from '../../model/role.ts';
 import { type Cidr, formatCidr, gaps, parseCidr, type Range } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf } from '../addressing/join-network.ts';
+import { configOf } from '../join-network/join-network.ts';
 
 /** What the admin has written. */
 export const hybridSpec: Derivation<Inputs, HybridOverlay | undefined> = {

@@ -7,9 +7,9 @@ import { northboundFeatures } from '../../model/ovn-facts.ts';
 import type { Finding, ObjectId } from '../../model/verdict.ts';
 import { tunnelPorts } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { stretchOf } from '../addressing/evpn.ts';
-import { configOf, isAttached } from '../addressing/join-network.ts';
-import { subnetNetwork, usesVxlan } from '../addressing/subnets.ts';
+import { stretchOf } from '../evpn/evpn.ts';
+import { configOf, isAttached } from '../join-network/join-network.ts';
+import { subnetNetwork, usesVxlan } from '../subnets/subnets.ts';
 import { protocols } from './agents.ts';
 import { hybridSpec, sharedRange } from './ranges.ts';
 

@@ -2,9 +2,9 @@
 import type { Verdict } from '../../api/index.ts';
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { isForeign } from '../../model/hybrid/own-nodes.ts';
 import { podsOfNamespace } from '../../model/indexes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import { firstNames } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 

@@ -1,10 +1,10 @@
 /** `NetworkConfig.spec.mirroring.nodeMirror`: the nodes that copy the packets of all their pods to an interface. */
 import type { NetworkConfigNodeMirror } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { isForeign } from '../../model/hybrid/own-nodes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import type { Derivation } from '../../store/store.ts';
-import { configOf } from '../addressing/join-network.ts';
+import { configOf } from '../join-network/join-network.ts';
 
 /** The owner of the mirror's rows, and its key in `NodeNetwork.status.mirrors`. No namespace has capital letters, so no session has this key. */
 export const nodeMirrorOwner = 'NetworkConfig/default';

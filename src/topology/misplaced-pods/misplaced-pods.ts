@@ -17,11 +17,11 @@ import {
 import { holdsPod, podKeyOf } from '../addressing/ip.ts';
 import { ipFinding, isSound } from '../addressing/ip-findings.ts';
 import { subnetRefusal } from '../addressing/ip-references.ts';
-import { selectedNamespaces } from '../addressing/selected-namespaces.ts';
 import { podsInSubnets } from '../addressing/shares.ts';
-import { servingNamespace } from '../addressing/subnet-selection.ts';
 import { establishedHolder } from '../addressing/winner.ts';
 import { missedAttachments } from '../attachments/attachments.ts';
+import { selectedNamespaces } from '../subnets/selected-namespaces.ts';
+import { servingNamespace } from '../subnets/subnet-selection.ts';
 
 type Pod = Inputs['Pod'];
 

@@ -9,7 +9,7 @@ import { parseAddress } from '../../net/address.ts';
 import { contains, networkOfOne, outermost, parseCidrs, type Range } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf, joinNetworkOf } from '../addressing/join-network.ts';
+import { configOf, joinNetworkOf } from '../join-network/join-network.ts';
 
 /** All domain names in policies, in their canonical spelling. Sorted. */
 export const domainNames: Derivation<Inputs, readonly string[]> = {

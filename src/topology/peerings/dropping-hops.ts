@@ -3,7 +3,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
 import { holderOfAddress } from '../addressing/ip-findings.ts';
-import { acceptedSubnetsOf } from '../addressing/subnets.ts';
+import { acceptedSubnetsOf } from '../subnets/subnets.ts';
 import { mayForward } from './forwarding.ts';
 
 /** A route of a Vpc or of an interface. */

@@ -8,9 +8,9 @@ import { formatCidr, parseCidr, without } from '../../net/cidr.ts';
 import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { decidedClaims } from '../addressing/decided-claims.ts';
-import { serviceLinkRanges } from '../addressing/service-links.ts';
 import { heldInRouter } from '../claims/held.ts';
+import { serviceLinkRanges } from '../node-links/service-links.ts';
+import { decidedClaims } from '../subnets/decided-claims.ts';
 import { peersOf } from './peerings.ts';
 
 /** The ranges that a Vpc has, and those that it reaches by its peerings and nodes. */

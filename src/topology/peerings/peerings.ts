@@ -12,7 +12,7 @@ import { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { vpcObstacle } from '../addressing/join-network.ts';
+import { vpcObstacle } from '../join-network/join-network.ts';
 import { Direction } from './direction.ts';
 import { linkAddress, linkClaim, linkNumbers, mostLinks } from './links.ts';
 import { type Known, offered, ownRanges, subnetRanges } from './ranges.ts';

@@ -6,12 +6,12 @@ import { gatewaysOfVpc, subnetsOfVpc } from '../../model/indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Cidr, formatCidr, outermost, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { decidedClaims } from '../addressing/decided-claims.ts';
-import { hostNetworkOverlap } from '../addressing/host-networks.ts';
-import { hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
-import { acceptedSubnetsOf, subnetNetwork } from '../addressing/subnets.ts';
 import { gatewayClaims, holdsInVpc } from '../claims/held.ts';
 import { type Claims, describeClash, firstClash } from '../claims/ranges.ts';
+import { hostNetworkOverlap } from '../host/host-networks.ts';
+import { hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { decidedClaims } from '../subnets/decided-claims.ts';
+import { acceptedSubnetsOf, subnetNetwork } from '../subnets/subnets.ts';
 
 /** A range, and whose it is. */
 export interface Known {

@@ -6,7 +6,7 @@ import { type Cidr, outermost, parseCidrs } from '../../net/cidr.ts';
 import { linkKey } from '../../net/cluster-link.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation } from '../../store/store.ts';
-import { configOf } from '../addressing/join-network.ts';
+import { configOf } from '../join-network/join-network.ts';
 import type { Known } from './ranges.ts';
 
 /** A peering with a Vpc of another cluster that this cluster accepts. The other one may not consent. */

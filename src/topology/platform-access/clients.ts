@@ -8,7 +8,7 @@ import { platformClientSet, podSetKey } from '../../model/policies/pod-sets.ts';
 import { compare, distinct } from '../../model/precedence.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { ipPhase, presentPodKey } from '../addressing/ip.ts';
-import { selectedNamespaces } from '../addressing/selected-namespaces.ts';
+import { selectedNamespaces } from '../subnets/selected-namespaces.ts';
 import { hasPlatformAccess, overlaySubnetsOf, platformVpcs } from './ranges.ts';
 
 /** Each of these nodes has a router port for the Vpc, and ovn-northd writes a flow for each pair of such ports. */

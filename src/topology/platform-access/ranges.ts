@@ -11,11 +11,11 @@ import type { Finding } from '../../model/verdict.ts';
 import { type Cidr, formatCidr, isInRanges, isWithin, overlaps, parseCidrs } from '../../net/cidr.ts';
 import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hostNetworkOverlap } from '../addressing/host-networks.ts';
-import { hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
-import { subnetNetwork } from '../addressing/subnets.ts';
 import { claimsOf, heldInRouter, holdsRanges } from '../claims/held.ts';
 import { clashAmong, describeClash, firstClash } from '../claims/ranges.ts';
+import { hostNetworkOverlap } from '../host/host-networks.ts';
+import { hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { subnetNetwork } from '../subnets/subnets.ts';
 
 /** The ranges that a Subnet has. It keeps them while an edit is refused. */
 const rangesInEffect: Derivation<Inputs, readonly Cidr[]> = {

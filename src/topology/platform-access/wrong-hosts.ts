@@ -4,8 +4,8 @@ import type { Inputs } from '../../model/facts.ts';
 import { hasFeature } from '../../model/role.ts';
 import { type Cidr, formatCidr, overlaps, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hostNetworkOverlap } from '../addressing/host-networks.ts';
-import { attachedVpcs, hasNodePorts, joinCidrsOf, serviceCidrsIn } from '../addressing/join-network.ts';
+import { hostNetworkOverlap } from '../host/host-networks.ts';
+import { attachedVpcs, hasNodePorts, joinCidrsOf, serviceCidrsIn } from '../join-network/join-network.ts';
 import { subnetRangesOf } from './ranges.ts';
 
 /** The ranges of pods and Services to which nodes have a route. */

@@ -1,7 +1,7 @@
 /** Why domain names in a policy allow less than they say: pods must ask the cluster's DNS server, and their nodes' agents must read its answers. */
 
 import type { Inputs } from '../../model/facts.ts';
-import { ownNodes } from '../../model/hybrid/own-nodes.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import type { ClusterNetworkPolicyFacts } from '../../model/policies/cluster-network-policies.ts';
 import { everyDomainName } from '../../model/policies/cluster-network-policies.ts';
 import { mostAddressesOfName } from '../../model/policies/domain-names.ts';

@@ -21,10 +21,10 @@ import {
 import { internalRanges } from '../../net/internal-ranges.ts';
 import { parseLooseCidr } from '../../net/loose.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { forwardedRanges, type RangeMode, rangeMode } from '../addressing/enforcement.ts';
-import { hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
-import { nodePortsIn } from '../addressing/physical-nodes.ts';
-import { serviceLinkPorts } from '../addressing/service-links.ts';
+import { forwardedRanges, type RangeMode, rangeMode } from '../join-network/enforcement.ts';
+import { hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { nodePortsIn } from '../join-network/node-addresses.ts';
+import { serviceLinkPorts } from '../node-links/service-links.ts';
 
 /** Networks of any family that a rule names. */
 export interface Block {

@@ -4,8 +4,8 @@ import type { Inputs } from '../../model/facts.ts';
 import { type Address, parseAddress } from '../../net/address.ts';
 import { contains, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation } from '../../store/store.ts';
-import { type NodePort, nodePortsIn } from '../addressing/physical-nodes.ts';
-import { serviceLinkPorts } from '../addressing/service-links.ts';
+import { type NodePort, nodePortsIn } from '../join-network/node-addresses.ts';
+import { serviceLinkPorts } from '../node-links/service-links.ts';
 
 /**
  * The addresses in a Vpc of the nodes whose InternalIP is in one of these ranges (CIDRs joined by spaces). A node sends to pods from there,

@@ -6,7 +6,7 @@ import { groupNamed, type PodSetFacts, podSetKey, subjectOf } from '../../model/
 import { parseAddress } from '../../net/address.ts';
 import { type Cidr, contains, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { configOf, serviceCidrsIn } from '../addressing/join-network.ts';
+import { configOf, serviceCidrsIn } from '../join-network/join-network.ts';
 import { clusterServices } from '../services/cluster-services.ts';
 import { dnsService } from '../services/dns-service.ts';
 import { vpcsOfSet } from './pod-set-members.ts';

@@ -6,11 +6,11 @@ import { type Address, parseAddress } from '../../net/address.ts';
 import { type Cidr, networkOfOne, overlaps, parseCidr, type Range } from '../../net/cidr.ts';
 import { hairpinAddresses, internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
-import { serviceLinkRanges } from '../addressing/service-links.ts';
-import { subnetNetwork } from '../addressing/subnets.ts';
+import { hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { serviceLinkRanges } from '../node-links/service-links.ts';
 import { peersOf } from '../peerings/peerings.ts';
 import { platformSides } from '../platform-access/reach.ts';
+import { subnetNetwork } from '../subnets/subnets.ts';
 
 /** A range of clients that a Private Subnet admits. */
 export interface AllowedSource {

@@ -4,7 +4,7 @@ import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { groupNamed, podSetKey } from '../../model/policies/pod-sets.ts';
 import type { World } from '../../store/store.ts';
-import { sharesServices } from '../addressing/service-links.ts';
+import { sharesServices } from '../node-links/service-links.ts';
 import { peersOf } from '../peerings/peerings.ts';
 import { hasPlatformAccess } from '../platform-access/ranges.ts';
 import { vpcsOfSet } from './pod-set-members.ts';

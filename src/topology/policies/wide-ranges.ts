@@ -5,7 +5,7 @@ import { podSetKey } from '../../model/policies/pod-sets.ts';
 import { bothFamilies } from '../../net/address.ts';
 import { gaps } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { isStrictIn, rangeMode } from '../addressing/enforcement.ts';
+import { isStrictIn, rangeMode } from '../join-network/enforcement.ts';
 import { type Block, blockOf, strictNetworks } from './node-blocks.ts';
 import { vpcsOfSet } from './pod-set-members.ts';
 import { egressRanges, type PolicyKind } from './service-ranges.ts';

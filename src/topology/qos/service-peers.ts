@@ -10,7 +10,7 @@ import { type Address, bitsOf, parseAddress } from '../../net/address.ts';
 import { type Cidr, contains, formatCidr, networkOfOne, overlaps, parseCidrs, without } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { serviceCidrsIn } from '../addressing/join-network.ts';
+import { serviceCidrsIn } from '../join-network/join-network.ts';
 import { clusterServices, namesClusterIPs } from '../services/cluster-services.ts';
 import { serviceInVpcs } from '../services/service-vpcs.ts';
 

@@ -9,11 +9,11 @@ import { grantsOfClass, grantsOfNamespace, partKinds, partName, partsOfKind } fr
 import { type Cidr, gaps, overlaps, parseCidrs, type Range } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { decidedClaims } from '../addressing/decided-claims.ts';
-import { usedNetworks } from '../addressing/host-networks.ts';
 import { keepsSubnet } from '../addressing/ip-findings.ts';
-import { subnetFinding } from '../addressing/subnets.ts';
 import { heldOnNodes, holdsRanges, subnetClaims } from '../claims/held.ts';
+import { usedNetworks } from '../host/host-networks.ts';
+import { decidedClaims } from '../subnets/decided-claims.ts';
+import { subnetFinding } from '../subnets/subnets.ts';
 
 /** What a namespace holds in all its claims. */
 export interface Holdings {

@@ -10,8 +10,8 @@ import { type Finding, notInstalled } from '../../model/verdict.ts';
 import { isUndecided, type PartKind, partName, subnetEntries } from '../../model/vpc-claims.ts';
 import { type Cidr, formatCidr, overlaps } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { classNameOf, missingClass, servingClaim } from '../addressing/claimed-namespaces.ts';
-import { configOf } from '../addressing/join-network.ts';
+import { configOf } from '../join-network/join-network.ts';
+import { classNameOf, missingClass, servingClaim } from '../subnets/claimed-namespaces.ts';
 import { type Holdings, holdingsOf, parseCidrs } from './holdings.ts';
 import { forbiddenRange, movedRange, type WantedRange, wantedRanges } from './wanted-ranges.ts';
 

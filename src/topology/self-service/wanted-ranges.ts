@@ -6,8 +6,8 @@ import type { Finding } from '../../model/verdict.ts';
 import { type Family, formatAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, isWithin, overlaps, parseCidr, type Range } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { hostNetworkOverlap } from '../addressing/host-networks.ts';
 import { heldOnNodes } from '../claims/held.ts';
+import { hostNetworkOverlap } from '../host/host-networks.ts';
 import { classRanges, clusterRanges, parseCidrs } from './holdings.ts';
 
 /** One range of a Subnet. */

@@ -12,7 +12,7 @@ import { labelOf } from '../../model/kubernetes/selector.ts';
 import { keyOf } from '../../model/meta.ts';
 import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf } from '../addressing/join-network.ts';
+import { configOf } from '../join-network/join-network.ts';
 import { dnsService } from './dns-service.ts';
 import { attachedVpcOf, endpointsOfService, isForwarded, serviceRoutes } from './services.ts';
 

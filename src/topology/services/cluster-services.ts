@@ -12,9 +12,9 @@ import { type Cidr, canonicalCidrs, contains, formatCidr, isWithin, parseCidr, w
 import { internalRanges } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { freeAttachment } from '../addressing/attachment-advice.ts';
-import { configOf, hasNodePorts, serviceCidrsIn } from '../addressing/join-network.ts';
-import { acceptedSubnetsOf, subnetNetwork } from '../addressing/subnets.ts';
+import { freeAttachment } from '../join-network/attachment-advice.ts';
+import { configOf, hasNodePorts, serviceCidrsIn } from '../join-network/join-network.ts';
+import { acceptedSubnetsOf, subnetNetwork } from '../subnets/subnets.ts';
 import { dnsService, isAroundDns, usesDomainNames } from './dns-service.ts';
 import { listedServices } from './listed-services.ts';
 import { isReachedByNodes, serviceInVpcs, vpcsOfService } from './service-vpcs.ts';

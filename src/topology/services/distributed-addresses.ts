@@ -4,8 +4,8 @@
  */
 import type { Inputs } from '../../model/facts.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import type { FloatingWay } from '../egress/floating-addresses.ts';
-import { connectedNodes, uplinksOfNode } from '../egress/provider-networks.ts';
+import type { FloatingWay } from '../gateways/floating-addresses.ts';
+import { connectedNodes, uplinksOfNode } from '../uplinks/provider-networks.ts';
 import { gatewayRoutes } from './gateway-endpoints.ts';
 import { servicesOfGateway } from './gateway-services.ts';
 

@@ -4,9 +4,9 @@
  */
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { ownNodes } from '../../model/hybrid/own-nodes.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf, hasNodePorts } from '../addressing/join-network.ts';
+import { configOf, hasNodePorts } from '../join-network/join-network.ts';
 import { domainNames } from '../names/learned-addresses.ts';
 import { attachedVpcOf, endpointsOfService } from './services.ts';
 

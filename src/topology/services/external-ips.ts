@@ -10,14 +10,14 @@ import { formatAddress, parseAddress } from '../../net/address.ts';
 import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { serverAddresses } from '../addressing/host-networks.ts';
 import { describe } from '../addressing/ip-faults.ts';
 import { holderOfAddress } from '../addressing/ip-findings.ts';
-import { externalSubnetsWith } from '../addressing/pool-overlap.ts';
 import { vpcsOfNamespace } from '../addressing/shares.ts';
-import { servingNamespace } from '../addressing/subnet-selection.ts';
 import { heldInRouter, heldOnNodes } from '../claims/held.ts';
 import type { HeldClaim, Use } from '../claims/uses.ts';
+import { serverAddresses } from '../host/host-networks.ts';
+import { externalSubnetsWith } from '../subnets/pool-overlap.ts';
+import { servingNamespace } from '../subnets/subnet-selection.ts';
 
 /** The addresses of nodes and servers in canonical text, each with its holder as messages name it. */
 const clusterAddresses: Derivation<Inputs, ReadonlyMap<string, string>> = {

@@ -8,7 +8,7 @@ import { gatewaysOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { floatingGateway } from '../egress/floating-addresses.ts';
+import { floatingGateway } from '../gateways/floating-addresses.ts';
 import { gatewayServing, servicesOfGateway } from './gateway-services.ts';
 import { answersOfVpc, ipOfBackend } from './service-vpcs.ts';
 import type { ServiceRoute } from './services.ts';

@@ -19,10 +19,10 @@ import type { Derivation, World } from '../../store/store.ts';
 import { addressesOf, isOfGateway } from '../addressing/ip.ts';
 import { describe } from '../addressing/ip-faults.ts';
 import { holderOfAddress, ipFinding, isSound, requestFinding } from '../addressing/ip-findings.ts';
-import { externalHolderOf } from '../addressing/pool-overlap.ts';
-import { subnetNetwork } from '../addressing/subnets.ts';
-import { answeringGateway } from '../egress/floating-addresses.ts';
-import { type GatewayWay, gatewayWay } from '../egress/gateways.ts';
+import { answeringGateway } from '../gateways/floating-addresses.ts';
+import { type GatewayWay, gatewayWay } from '../gateways/gateways.ts';
+import { externalHolderOf } from '../subnets/pool-overlap.ts';
+import { subnetNetwork } from '../subnets/subnets.ts';
 import { familiesOf, holds, isOurs, mayUsePools, permits } from './pool-selection.ts';
 import { vpcsOfService } from './service-vpcs.ts';
 

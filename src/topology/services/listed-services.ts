@@ -3,7 +3,7 @@
 import type { ServiceName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../addressing/join-network.ts';
+import { configOf } from '../join-network/join-network.ts';
 
 /** The Services that a Vpc lists, or the cluster's default if it lists none. */
 export function listedServices(world: World<Inputs>, vpc: string): readonly ServiceName[] {

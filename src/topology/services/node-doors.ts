@@ -4,17 +4,17 @@
  */
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { claimedAddresses, servicesByNodePort } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import { byAge } from '../../model/precedence.ts';
 import { type Family, familyOf, parseAddress } from '../../net/address.ts';
 import { isInRanges } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasStrictDoors } from '../addressing/enforcement.ts';
-import { nodePortsIn } from '../addressing/physical-nodes.ts';
 import { rangesUsedIn } from '../claims/own-ranges.ts';
 import { exposesServices } from '../egress/egress.ts';
+import { hasStrictDoors } from '../join-network/enforcement.ts';
+import { nodePortsIn } from '../join-network/node-addresses.ts';
 import { listingVpcOf } from './offered-services.ts';
 import type { ServiceInVpc } from './service-vpcs.ts';
 import { type Backend, isForwarded } from './services.ts';

@@ -7,7 +7,7 @@ import { vpcsByRelayedService } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { entriesFor, type ServiceList } from '../../model/service-entries.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { exposingNodes, hasServiceLink } from '../addressing/service-links.ts';
+import { exposingNodes, hasServiceLink } from '../node-links/service-links.ts';
 
 /** The keys of the Services that a list of the spec names; none if nodes are attached to the Vpc. */
 export const listedBy = (world: World<Inputs>, vpc: string, field: ServiceList): readonly string[] =>

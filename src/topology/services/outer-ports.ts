@@ -13,7 +13,7 @@ import { nameFor } from '../../model/verdict.ts';
 import { familyOf } from '../../net/address.ts';
 import { hostPort } from '../../net/text.ts';
 import type { World } from '../../store/store.ts';
-import { externalSubnetsWith } from '../addressing/pool-overlap.ts';
+import { externalSubnetsWith } from '../subnets/pool-overlap.ts';
 import { refusedExternalIP, servedExternalIPs } from './external-ips.ts';
 import { serviceInVpcs } from './service-vpcs.ts';
 import { addressesOfService, isForwarded } from './services.ts';

@@ -10,7 +10,7 @@ import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { reachedByVpc } from '../claims/peered-ranges.ts';
 import { everything, gatewaysIn, subnetsLeavingByLink } from '../egress/egress.ts';
-import { whyClosed } from '../egress/open-destinations.ts';
+import { whyClosed } from '../node-links/open-destinations.ts';
 
 /** Why no pod of a private Vpc reaches an address outside of its Subnets, as sentences; `undefined` if some path leads there. */
 export const whyUnreachable: Derivation<Inputs, string | undefined, [vpc: string, address: string]> = {

@@ -12,7 +12,7 @@ import { keyOf } from '../../model/meta.ts';
 import { everything, gaps, parseCidrs } from '../../net/cidr.ts';
 import { tenantSourceRanges } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
-import { hasNodePorts } from '../addressing/join-network.ts';
+import { hasNodePorts } from '../join-network/join-network.ts';
 import { exposingVpc } from './offers-in-status.ts';
 import { isOnGateway } from './on-gateway.ts';
 import { servingVpcs } from './service-vpcs.ts';

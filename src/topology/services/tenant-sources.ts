@@ -11,9 +11,9 @@ import { formatAddress, parseAddress } from '../../net/address.ts';
 import { type Cidr, contains, overlaps, parseCidrs } from '../../net/cidr.ts';
 import { internalRanges, tenantSourceRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { usedNetworks } from '../addressing/host-networks.ts';
-import { attachedVpcs, configOf, hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
 import { rangesUsedIn } from '../claims/own-ranges.ts';
+import { usedNetworks } from '../host/host-networks.ts';
+import { attachedVpcs, configOf, hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
 import { offeredBy } from './offers-in-status.ts';
 
 /** Whether nodes forward the pods of private Vpcs to the external addresses of Services. */

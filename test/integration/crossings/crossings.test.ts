@@ -12,7 +12,7 @@ import { borderAddress } from '../../../src/net/cluster-link.ts';
 import { routesIntoVpc } from '../../../src/node/egress/pod-routes.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { gatewayTransitPortName, physicalPortName, switchPortName } from '../../../src/northbound/names.ts';
-import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';
+import { routedLinks } from '../../../src/topology/uplinks/provider-networks.ts';
 import {
   clusterPolicies,
   around as everywhere,

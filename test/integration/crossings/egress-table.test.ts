@@ -8,8 +8,8 @@ import { addressKey, gatewaySnat, gatewaySnatRules } from '../../../src/node/con
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { gatewayPlaceOf } from '../../../src/node/gateways/gateways-on-node.ts';
 import type { Store } from '../../../src/store/store.ts';
-import { subnetNetwork } from '../../../src/topology/addressing/subnets.ts';
 import { egressOfInterface, pathTowards } from '../../../src/topology/egress-table/paths.ts';
+import { subnetNetwork } from '../../../src/topology/subnets/subnets.ts';
 import { Tracer } from '../../support/crossings/tracer.ts';
 import { seed } from '../../support/fuzz/seed.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';

@@ -17,7 +17,7 @@ import { type Contribution, nothing } from '../../../src/reconcile/output.ts';
 import { stampIndex, stampOf } from '../../../src/reconcile/ownership.ts';
 import { recall, stamped } from '../../../src/reconcile/recall.ts';
 import type { Store } from '../../../src/store/store.ts';
-import { kindsThatReadTheirState } from '../../../src/topology/addressing/subnets.ts';
+import { kindsThatReadTheirState } from '../../../src/topology/subnets/subnets.ts';
 import { ambiguousRows, inWireFormat } from '../../support/expect/ambiguous-rows.ts';
 import { ControllerLine, idOf, installation, storeOf, translate } from '../../support/laws/controller-line.ts';
 import {

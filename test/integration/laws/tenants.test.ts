@@ -7,7 +7,7 @@ import { MAX_POLICY_ENTRIES } from '../../../src/model/policies/policy-size.ts';
 import { serviceOnNode } from '../../../src/node/services/service-on-node.ts';
 import { simulate } from '../../../src/preview/simulation.ts';
 import { Graph } from '../../../src/store/graph.ts';
-import { whyUnserved } from '../../../src/topology/addressing/subnet-selection.ts';
+import { whyUnserved } from '../../../src/topology/subnets/subnet-selection.ts';
 import '../../support/fuzz/seed.ts';
 import { kindNames, kinds } from '../../../src/api/generated/kinds.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { neighbourProbes } from '../../../src/node/attachments/attachment.ts';
+import { neighbourProbes } from '../../../src/node/join-network/attachment.ts';
 import { run } from '../../../tools/command.ts';
 import { patient } from '../../../tools/patience.ts';
 import { OvnImageNode } from '../../support/bed/ovn-image-node.ts';

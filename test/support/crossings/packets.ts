@@ -1,7 +1,7 @@
 // The judge with packets: asks each path of the table on a cluster, and tells who answered and whose address it saw.
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseAddress } from '../../../src/net/address.ts';
-import { aliasOf } from '../../../src/topology/addressing/shared-clients.ts';
+import { aliasOf } from '../../../src/topology/node-links/shared-clients.ts';
 import { patient } from '../../../tools/patience.ts';
 import { forwardedFrom } from '../packets/who-asks.ts';
 import type { Scene } from './scene.ts';

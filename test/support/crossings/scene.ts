@@ -5,7 +5,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type SourceKind, sources as sourceKinds } from '../../../src/model/sources.ts';
-import { serviceLinkEnd } from '../../../src/topology/addressing/service-links.ts';
+import { serviceLinkEnd } from '../../../src/topology/node-links/service-links.ts';
 import { run } from '../../../tools/command.ts';
 import { Cluster, defaultNetworkConfig, type RunningPod } from '../bed/cluster.ts';
 import { clusterNetworkPolicyCrd } from '../bed/cluster-network-policy-crd.ts';

@@ -1,6 +1,6 @@
 // The second NIC of each simulated node. A ProviderNetwork takes it into a bridge, with the address and the route that the node has there.
 import { sources } from '../../../src/model/sources.ts';
-import { bridgeName } from '../../../src/topology/egress/provider-networks.ts';
+import { bridgeName } from '../../../src/topology/uplinks/provider-networks.ts';
 import type { ApiServer } from './api-server.ts';
 import type { Host } from './host.ts';
 import type { Node } from './node.ts';

@@ -12,7 +12,7 @@ import {
 } from '../../../src/model/kubernetes/kubernetes.ts';
 import { type SimulatedRow, type Simulation, simulate } from '../../../src/preview/simulation.ts';
 import { isOfGateway } from '../../../src/topology/addressing/ip.ts';
-import { gatewayNeeds } from '../../../src/topology/egress/gateways.ts';
+import { gatewayNeeds } from '../../../src/topology/gateways/gateways.ts';
 import { gatewayServing, portsToRecord } from '../../../src/topology/services/gateway-services.ts';
 import { poolDecisions } from '../../../src/topology/services/load-balancer-pools.ts';
 import { externalPortsOf } from '../../../src/topology/services/outer-ports.ts';

@@ -5,7 +5,7 @@ import { Pools } from '../../../src/allocation/pools.ts';
 import { ipFacts } from '../../../src/model/facts.ts';
 import { namespaceFacts } from '../../../src/model/kubernetes/kubernetes.ts';
 import { formatAddress } from '../../../src/net/address.ts';
-import { subnetNetwork } from '../../../src/topology/addressing/subnets.ts';
+import { subnetNetwork } from '../../../src/topology/subnets/subnets.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { config, madeIp, namespace, object, subnet, vpc } from '../../support/laws/objects.ts';
 

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { Pools } from '../../../src/allocation/pools.ts';
 import { type Inputs, ipFacts } from '../../../src/model/facts.ts';
 import { formatAddress, parseAddress } from '../../../src/net/address.ts';
-import { type SubnetNetwork, subnetNetwork } from '../../../src/topology/addressing/subnets.ts';
+import { type SubnetNetwork, subnetNetwork } from '../../../src/topology/subnets/subnets.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { type AnyObject, config, madeIp, object, subnet, vpc } from '../../support/laws/objects.ts';
 import '../../support/fuzz/seed.ts';

@@ -1,6 +1,6 @@
 // The reasons of routed ProviderNetworks and of EVPN.
 import type { Reason } from '../../../src/api/index.ts';
-import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';
+import { routedLinks } from '../../../src/topology/uplinks/provider-networks.ts';
 import { agent, type Entry, red, web } from './case.ts';
 
 const routed = [

@@ -10,8 +10,8 @@ import { complete, idOf, ownKind } from '../../../src/manifests/complete.ts';
 import { ipOfPod } from '../../../src/model/addressing/pod-ip.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
 import type { World } from '../../../src/store/store.ts';
-import { whyUnserved } from '../../../src/topology/addressing/subnet-selection.ts';
-import { subnetNetwork } from '../../../src/topology/addressing/subnets.ts';
+import { whyUnserved } from '../../../src/topology/subnets/subnet-selection.ts';
+import { subnetNetwork } from '../../../src/topology/subnets/subnets.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
 import type { Step } from './case.ts';
 

@@ -1,9 +1,9 @@
 /** Which routes a node gets into its Vpcs, and which it does not because they would cut off networks that it uses. */
 import assert from 'node:assert/strict';
 import { parseList, routesOfAllTables } from '../../../src/kernel/listings.ts';
-import { nodeAttachments } from '../../../src/node/attachments/node-attachments.ts';
 import type { AgentInputs, HostRoute } from '../../../src/node/facts.ts';
 import { harmfulRoutes } from '../../../src/node/host/harmful-routes.ts';
+import { nodeAttachments } from '../../../src/node/join-network/node-attachments.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { object } from '../../support/laws/objects.ts';

@@ -11,7 +11,7 @@ import { routedPrefixes } from '../../../src/node/routed/routes.ts';
 import { routedState, silences } from '../../../src/node/routed/sessions.ts';
 import { routedUplinks } from '../../../src/node/routed/uplinks.ts';
 import { type Index, Store } from '../../../src/store/store.ts';
-import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';
+import { routedLinks } from '../../../src/topology/uplinks/provider-networks.ts';
 import { sketch } from '../../support/topology/history.ts';
 
 const peer = (more = ''): string =>

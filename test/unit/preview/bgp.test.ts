@@ -8,7 +8,7 @@ import { planOverlay } from '../../../src/explain/page/overlays.ts';
 import { topology } from '../../../src/explain/page/topology.ts';
 import { why } from '../../../src/explain/why.ts';
 import { plan } from '../../../src/preview/plan/plan.ts';
-import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';
+import { routedLinks } from '../../../src/topology/uplinks/provider-networks.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
 
 const peer = (announce: string): string =>

@@ -4,8 +4,13 @@ import fc from 'fast-check';
 import { formatAddress } from '../../../src/net/address.ts';
 import { type Cidr, overlaps, parseCidr } from '../../../src/net/cidr.ts';
 import { addressesOf, macOfIp } from '../../../src/topology/addressing/ip.ts';
-import { attachedVpcs, isAttached, joinNetworkOf, vpcFinding } from '../../../src/topology/addressing/join-network.ts';
-import { subnetFinding, subnetNetwork } from '../../../src/topology/addressing/subnets.ts';
+import {
+  attachedVpcs,
+  isAttached,
+  joinNetworkOf,
+  vpcFinding,
+} from '../../../src/topology/join-network/join-network.ts';
+import { subnetFinding, subnetNetwork } from '../../../src/topology/subnets/subnets.ts';
 import { idOf, storeOf, translate } from '../../support/laws/controller-line.ts';
 import { type AnyObject, config, vpc } from '../../support/laws/objects.ts';
 import { crowds } from '../../support/laws/random-world.ts';

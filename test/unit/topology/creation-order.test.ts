@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { ipOfPod } from '../../../src/model/addressing/pod-ip.ts';
-import { whyUnserved } from '../../../src/topology/addressing/subnet-selection.ts';
 import { whySpared } from '../../../src/topology/misplaced-pods/eviction.ts';
 import { misplacedPod, podsInTheWayOf } from '../../../src/topology/misplaced-pods/misplaced-pods.ts';
+import { whyUnserved } from '../../../src/topology/subnets/subnet-selection.ts';
 import { campus, History } from '../../support/topology/history.ts';
 import { app, pod, red, web } from '../cures/case.ts';
 

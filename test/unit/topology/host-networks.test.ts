@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { networkConfig } from '../../../src/kinds/network-config/index.ts';
 import { subnet as subnetKind } from '../../../src/kinds/subnet/index.ts';
-import { vpcFinding } from '../../../src/topology/addressing/join-network.ts';
-import { subnetFinding } from '../../../src/topology/addressing/subnets.ts';
+import { vpcFinding } from '../../../src/topology/join-network/join-network.ts';
+import { subnetFinding } from '../../../src/topology/subnets/subnets.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { object } from '../../support/laws/objects.ts';
 

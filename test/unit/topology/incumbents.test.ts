@@ -9,7 +9,7 @@ import { changeViolations } from '../../../src/api/validate.ts';
 import { complete, idOf, ownKind } from '../../../src/manifests/complete.ts';
 import { serviceLinkName } from '../../../src/model/port-names.ts';
 import { nodeLinks } from '../../../src/node/node-links/node-links.ts';
-import { nodeLinkNumber } from '../../../src/topology/claims/node-link-numbers.ts';
+import { nodeLinkNumber } from '../../../src/topology/node-links/node-link-numbers.ts';
 import { extendedIt } from '../../support/run/extended.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
 import { type Claim, edge, floating, type Group, groups, pods } from './claim-groups.ts';

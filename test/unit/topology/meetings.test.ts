@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { routesOfSandbox } from '../../../src/node/egress/pod-routes.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { observe } from '../../../src/preview/simulation.ts';
-import { gatewayPlacement } from '../../../src/topology/egress/gateway-placement.ts';
+import { gatewayPlacement } from '../../../src/topology/gateways/gateway-placement.ts';
 import { campus, History } from '../../support/topology/history.ts';
 
 const secondNode = [

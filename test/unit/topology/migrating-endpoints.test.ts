@@ -1,7 +1,7 @@
 /** A Service keeps a machine through the states that KubeVirt 1.9 gives its pods in a live migration. */
 import assert from 'node:assert/strict';
-import { departureClockOf, readinessClockOf } from '../../../src/topology/addressing/migrating-endpoints.ts';
 import { slicesToWrite } from '../../../src/topology/attachments/endpoint-slices.ts';
+import { departureClockOf, readinessClockOf } from '../../../src/topology/migrations/migrating-endpoints.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { type AnyObject, object } from '../../support/laws/objects.ts';
 

@@ -1,8 +1,8 @@
 // BFD watches each family by itself, so each family can fail over by itself.
 import assert from 'node:assert/strict';
 import { parseAddress } from '../../../src/net/address.ts';
-import { carriersOf, nexthopsOf } from '../../../src/topology/egress/carriers.ts';
-import type { GatewayWay } from '../../../src/topology/egress/gateways.ts';
+import { carriersOf, nexthopsOf } from '../../../src/topology/gateways/carriers.ts';
+import type { GatewayWay } from '../../../src/topology/gateways/gateways.ts';
 
 const families = ['ipv4', 'ipv6'] as const;
 

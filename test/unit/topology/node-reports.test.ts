@@ -1,9 +1,9 @@
 /** What one node's agent reports takes nothing from the other nodes. SECURITY.md says the same. */
 import assert from 'node:assert/strict';
-import { foreignAddresses } from '../../../src/topology/addressing/foreign-addresses.ts';
-import { subnetFinding, subnetNetwork } from '../../../src/topology/addressing/subnets.ts';
 import { learnedAddresses } from '../../../src/topology/names/learned-addresses.ts';
 import { servedExternalIPs } from '../../../src/topology/services/external-ips.ts';
+import { foreignAddresses } from '../../../src/topology/subnets/foreign-addresses.ts';
+import { subnetFinding, subnetNetwork } from '../../../src/topology/subnets/subnets.ts';
 import { storeOf, translate } from '../../support/laws/controller-line.ts';
 import { type AnyObject, config, node, object, service, subnet, vpc } from '../../support/laws/objects.ts';
 

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { type Cidr, formatCidr, overlaps } from '../../../src/net/cidr.ts';
-import { subnetFinding, subnetNetwork } from '../../../src/topology/addressing/subnets.ts';
 import { peering, peeringFinding, peersOf } from '../../../src/topology/peerings/peerings.ts';
+import { subnetFinding, subnetNetwork } from '../../../src/topology/subnets/subnets.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { type AnyObject, config, object, subnet, vpc } from '../../support/laws/objects.ts';
 

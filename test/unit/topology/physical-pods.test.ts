@@ -5,7 +5,7 @@ import { Pools } from '../../../src/allocation/pools.ts';
 import { formatAddress } from '../../../src/net/address.ts';
 import { contains, overlaps, parseCidr } from '../../../src/net/cidr.ts';
 import { routesIntoVpc } from '../../../src/node/egress/pod-routes.ts';
-import { subnetNetwork } from '../../../src/topology/addressing/subnets.ts';
+import { subnetNetwork } from '../../../src/topology/subnets/subnets.ts';
 import { storeOf, translate } from '../../support/laws/controller-line.ts';
 import { type AnyObject, config, node, object, service, slice, subnet, vpc } from '../../support/laws/objects.ts';
 

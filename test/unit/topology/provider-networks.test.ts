@@ -1,6 +1,6 @@
 /** Which network card leads from a node to a ProviderNetwork, and who has one that several want. */
 import assert from 'node:assert/strict';
-import { bridgeName, connectedNodes, uplinksOfNode } from '../../../src/topology/egress/provider-networks.ts';
+import { bridgeName, connectedNodes, uplinksOfNode } from '../../../src/topology/uplinks/provider-networks.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { object, type Sketch } from '../../support/laws/objects.ts';
 

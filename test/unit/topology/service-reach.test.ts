@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { nodeReachCondition } from '../../../src/model/kubernetes/kubernetes.ts';
 import { serviceLinks } from '../../../src/node/node-links/node-links.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
-import { nodeNumbers } from '../../../src/topology/addressing/service-links.ts';
 import { slicesToWrite } from '../../../src/topology/attachments/endpoint-slices.ts';
+import { nodeNumbers } from '../../../src/topology/node-links/service-links.ts';
 import { nodeReachOf } from '../../../src/topology/services/offered-services.ts';
 import { campus, History } from '../../support/topology/history.ts';
 

@@ -1,6 +1,6 @@
 /** Which Subnet a pod gets, and who may name one (the table "who wins" of the API). */
 import assert from 'node:assert/strict';
-import { candidates, permission, servedNamespaces } from '../../../src/topology/addressing/subnet-selection.ts';
+import { candidates, permission, servedNamespaces } from '../../../src/topology/subnets/subnet-selection.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { type AnyObject, config, namespace, pod, subnet, vpc } from '../../support/laws/objects.ts';
 

@@ -7,9 +7,9 @@ import { udpEndpoints } from '../../../src/node/connections/udp-endpoints.ts';
 import { closedDoors } from '../../../src/preview/doors.ts';
 import { throughNodesPlan } from '../../../src/preview/plan/features/through-nodes.ts';
 import { openingsOfService } from '../../../src/preview/through-nodes.ts';
-import { serviceLinkPorts } from '../../../src/topology/addressing/service-links.ts';
 import { offersOfService } from '../../../src/topology/bgp/prefixes.ts';
-import { openDestinations, whyClosed } from '../../../src/topology/egress/open-destinations.ts';
+import { openDestinations, whyClosed } from '../../../src/topology/node-links/open-destinations.ts';
+import { serviceLinkPorts } from '../../../src/topology/node-links/service-links.ts';
 import { whySkipped } from '../../../src/topology/services/offered-services.ts';
 import { campus, History } from '../../support/topology/history.ts';
 

@@ -5,7 +5,7 @@ import { idOf } from '../../../src/manifests/complete.ts';
 import { ipsByGateway } from '../../../src/model/indexes.ts';
 import { isInRanges } from '../../../src/net/cidr.ts';
 import { plan } from '../../../src/preview/plan/plan.ts';
-import { floatingWay } from '../../../src/topology/egress/floating-addresses.ts';
+import { floatingWay } from '../../../src/topology/gateways/floating-addresses.ts';
 import { parseCidrs } from '../../../src/topology/self-service/holdings.ts';
 import { gatewayServing } from '../../../src/topology/services/gateway-services.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';

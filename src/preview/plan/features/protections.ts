@@ -3,7 +3,7 @@ import { defaultName, defaultSubnetLabel } from '../../../api/group.ts';
 import type { Inputs } from '../../../model/facts.ts';
 import { isWithin } from '../../../net/cidr.ts';
 import type { World } from '../../../store/store.ts';
-import { refusesDefaultSubnet } from '../../../topology/addressing/default-subnet-label.ts';
+import { refusesDefaultSubnet } from '../../../topology/subnets/default-subnet-label.ts';
 import type { Change, PlanFeature } from '../feature.ts';
 import { hidesSubnets } from '../hidden-subnets.ts';
 import { ofAbsentPods, ofClusterPolicies } from '../weakened-policies.ts';

@@ -1,8 +1,8 @@
 // Ports whose interface another program deleted. The interfaces of this test have never existed.
 import assert from 'node:assert/strict';
-import { PortRepair } from '../../../../operator/agent/tasks/port-repair.ts';
+import { PortRepair } from '../../../../operator/agent/kernel/port-repair.ts';
 import { silentLog } from '../../../../src/log.ts';
-import { requestedPort } from '../../../../src/node/attachments/attachment.ts';
+import { requestedPort } from '../../../../src/node/join-network/attachment.ts';
 import type { Row } from '../../../../src/ovsdb/index.ts';
 
 type Port = { readonly ofport?: number | undefined; readonly ofport_request?: number | undefined };

@@ -9,7 +9,7 @@ import { silentLog } from '../../../../src/log.ts';
 import type { UplinkFacts, UplinkMemory } from '../../../../src/node/facts.ts';
 import { leaseWarning } from '../../../../src/node/uplinks/findings.ts';
 import { memoryText } from '../../../../src/node/uplinks/uplink.ts';
-import type { Uplink } from '../../../../src/topology/egress/provider-networks.ts';
+import type { Uplink } from '../../../../src/topology/uplinks/provider-networks.ts';
 import { makeNetns } from '../../../support/operator/agent/netns.ts';
 
 const bare: Card = {

@@ -8,7 +8,7 @@ import type { FeedListener, Watch } from '../../../../operator/controller/watch.
 import type { KubeClient } from '../../../../src/kube/index.ts';
 import { silentLog } from '../../../../src/log.ts';
 import { type SourceKind, sources } from '../../../../src/model/sources.ts';
-import { kindsThatReadTheirState } from '../../../../src/topology/addressing/subnets.ts';
+import { kindsThatReadTheirState } from '../../../../src/topology/subnets/subnets.ts';
 import { ControllerLine } from '../../../support/laws/controller-line.ts';
 import {
   type AnyObject,

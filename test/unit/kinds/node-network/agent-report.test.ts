@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { buildConditions } from '../../../../src/api/index.ts';
 import { nextReport, report } from '../../../../src/kinds/node-network/agent-report.ts';
 import { indexes } from '../../../../src/model/indexes.ts';
-import { earlierTunnelFacts } from '../../../../src/node/attachments/tunnel-probes.ts';
 import { type AgentInputs, local } from '../../../../src/node/facts.ts';
+import { earlierTunnelFacts } from '../../../../src/node/join-network/tunnel-probes.ts';
 import { type Index, Store } from '../../../../src/store/store.ts';
 
 type Facts = { [K in keyof AgentInputs]?: Readonly<Record<string, AgentInputs[K]>> };

@@ -1,6 +1,6 @@
 // How the agent finds the kubelet.
 import assert from 'node:assert/strict';
-import { kubeletPortOf } from '../../../../operator/agent/tasks/kubelet-watch.ts';
+import { kubeletPortOf } from '../../../../operator/agent/node-links/kubelet-watch.ts';
 
 describe('the watch of the kubelet', () => {
   it('asks for the port that the kubelet reports, else for the usual one', () => {

@@ -1,9 +1,9 @@
 /** What an agent concludes from answered and lost probes, round by round, and whom it probes. */
 import assert from 'node:assert/strict';
-import { TunnelProber } from '../../../../operator/agent/tasks/tunnel-prober.ts';
+import { TunnelProber } from '../../../../operator/agent/join-network/tunnel-prober.ts';
 import { indexes } from '../../../../src/model/indexes.ts';
-import { probedNodes, ringMembers, roundsToFail } from '../../../../src/node/attachments/tunnel-probes.ts';
 import type { AgentInputs } from '../../../../src/node/facts.ts';
+import { probedNodes, ringMembers, roundsToFail } from '../../../../src/node/join-network/tunnel-probes.ts';
 import { type Index, Store } from '../../../../src/store/store.ts';
 
 function probing() {

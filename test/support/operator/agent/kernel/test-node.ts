@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { type KernelObject, sysctl, table } from '../../../../../src/kernel/objects.ts';
-import { attachmentObjects, mirrorObjects } from '../../../../../src/node/attachments/kernel.ts';
+import { attachmentObjects, mirrorObjects } from '../../../../../src/node/join-network/kernel.ts';
 import { nodeLinkObjects } from '../../../../../src/node/node-links/kernel.ts';
 import type { NodeLink } from '../../../../../src/node/node-links/node-links.ts';
 import { fallbackObjects } from '../../../../../src/node/node-links/probe-steering.ts';

@@ -1,0 +1,84 @@
+/** While a BGPPeer selects the node: drives its speaker, and watches the passwords if a session has one. Otherwise it does nothing. */
+
+import { dirname } from 'node:path';
+import { systemNamespace } from '../../../src/api/index.ts';
+import { secrets } from '../../../src/kube/built-in.ts';
+import { Reflector } from '../../../src/kube/index.ts';
+import type { SecretObject } from '../../../src/kube/objects.ts';
+import { nodePrefixes } from '../../../src/node/bgp/prefixes.ts';
+import { passwordsSecret } from '../../../src/node/bgp/sessions.ts';
+import { nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
+import { type AgentInputs, local } from '../../../src/node/facts.ts';
+import { nodeAttachments } from '../../../src/node/join-network/node-attachments.ts';
+import { tablesProblem } from '../../../src/node/kernel-features.ts';
+import { routedPrefixes } from '../../../src/node/routed/routes.ts';
+import type { World } from '../../../src/store/store.ts';
+import type { Core, Task } from '../task.ts';
+import { SpeakerDriver, type WantedSpeaker } from './driver.ts';
+import { bgpMetrics } from './metrics.ts';
+import { SpeakerFolder } from './speaker-folder.ts';
+
+/** The task. */
+export function bgp({ options, node, client, store, followed, facts, kernel, log }: Core): Task {
+  const sessions = () => store.world.get('BGP', local)?.status?.sessions ?? [];
+  const countCommands = options.registry && bgpMetrics(options.registry, sessions);
+  const driver = new SpeakerDriver({
+    folder: new SpeakerFolder(dirname(options.cniSocket)),
+    served: async () => (await kernel.settled('services')) === undefined,
+    reported: () => store.world.get('NodeNetwork', node)?.bgp,
+    onStatus: (status) => facts('BGP')(local, { status }),
+    onCommands: (count) => countCommands?.(count),
+    log,
+  });
+  let passwords: Reflector<SecretObject> | undefined;
+  const stopping: Promise<void>[] = [];
+  const watchPasswords = (): Reflector<SecretObject> => {
+    const pass = () => {
+      if (reflector !== passwords) return;
+      const data = Object.entries([...reflector.objects()][0]?.data ?? {});
+      driver.setSecret(new Map(data.map(([key, value]) => [key, Buffer.from(value, 'base64').toString()])));
+    };
+    const reflector: Reflector<SecretObject> = new Reflector<SecretObject>(client, secrets, {
+      namespace: systemNamespace,
+      fieldSelector: `metadata.name=${passwordsSecret}`,
+      onEvent: pass,
+      onResync: pass,
+      onError: options.onBug,
+      log,
+    });
+    reflector.start();
+    return reflector;
+  };
+  followed.add(
+    'BGP',
+    (world) => wantedOn(world, node),
+    ({ wanted }) => {
+      if (wanted?.speaker.sessions.some(({ passwordKey }) => passwordKey !== undefined)) passwords ??= watchPasswords();
+      else if (passwords) {
+        stopping.push(passwords.stop());
+        passwords = undefined;
+        driver.setSecret(undefined);
+      }
+      driver.want(wanted);
+    },
+  );
+  return { stop: () => Promise.all([driver.stop(), passwords?.stop(), ...stopping]) };
+}
+
+/** `undefined` while it is not known: the speaker then stays as it is. */
+function wantedOn(world: World<AgentInputs>, node: string): { readonly wanted?: WantedSpeaker } | undefined {
+  const speaker = world.derive(nodeSpeaker, node);
+  if (!speaker) return {};
+  const attachments = world.derive(nodeAttachments, node);
+  if (!attachments || !world.get('OpenVSwitch', local) || !world.derive(routedPrefixes, node)) return undefined;
+  const isServing =
+    world.get('Kernel', 'services') !== undefined &&
+    tablesProblem(world) === undefined &&
+    attachments.every((each) => {
+      const router = world.get('Router', each.interface);
+      return router !== undefined && router.silent === undefined;
+    });
+  const isNodeReady = world.get('Node', node)?.ready === true;
+  const { wanted: prefixes, leaving } = world.derive(nodePrefixes, node);
+  return { wanted: { speaker, prefixes, leaving, isServing, isNodeReady } };
+}

@@ -1,0 +1,38 @@
+/** Watches how full the connection table is, and makes room by ending the entries of closed connections early. */
+import { dirname } from 'node:path';
+import { roleHas, roleIn } from '../../../src/model/role.ts';
+import { Poller } from '../host/poller.ts';
+import type { Core, Task } from '../task.ts';
+import { ClosedConnections } from './closed-connections.ts';
+import { closedStates, closedTimeouts } from './closed-timeouts.ts';
+import { deleteFlows } from './delete-flows.ts';
+import { TABLE_POLL_MS, tableUse } from './table-use.ts';
+
+/** The task. It needs neither the API server nor Open vSwitch. */
+export function closedConnections({ options, log }: Core): Task {
+  const closed = new ClosedConnections({
+    timeouts: roleHas(roleIn(options), 'nodeSettings') ? closedTimeouts(dirname(options.cniSocket), log) : undefined,
+    async deleteClosed(signal) {
+      // Without a family or a zone, conntrack(8) deletes in all of them.
+      for (const state of closedStates) await deleteFlows(['-p', 'tcp', '--state', state], [], signal);
+    },
+    log,
+  });
+  let updating: Promise<void> | undefined;
+  const poller = new Poller(
+    TABLE_POLL_MS,
+    async () => tableUse(),
+    (use) => {
+      updating = use && closed.update(use.share, performance.now());
+      return updating;
+    },
+  );
+  return {
+    start: () => poller.start(),
+    async stop() {
+      poller.stop();
+      await updating;
+      await closed.stop();
+    },
+  };
+}

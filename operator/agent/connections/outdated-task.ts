@@ -1,0 +1,33 @@
+/** Passes the changes that each check of src/node/connections finds in the store to the reconciler of connections. */
+import { dirname } from 'node:path';
+import type { Check } from '../../../src/node/connections/check.ts';
+import type { Core, Task } from '../task.ts';
+import { SavedRules } from './saved-rules.ts';
+
+/** The task of one check. */
+export function staleConnections(check: Check, core: Core): Task {
+  const { options, node, store, followed, kernel, connections, log } = core;
+  const { name, file, nftTable, quietPauseMs } = check;
+  const saved = file && new SavedRules(dirname(options.cniSocket), file.name, log);
+  let state: unknown;
+  let recalled: unknown;
+  const sweeps = connections.register(
+    (changes) => (state === undefined ? [] : check.searches(changes, state, store.world, node)),
+    quietPauseMs,
+  );
+  const update = (now: unknown): void => {
+    const changes = file && recalled ? file.changes(recalled, now) : check.changes(state, now, store.world);
+    for (const change of changes) sweeps.add(change);
+    state = now;
+    recalled = undefined;
+    saved?.save(() => file?.content(now));
+  };
+  followed.add(name, (world) => check.state(world, node), update);
+  if (nftTable) kernel.onChanged((object) => object?.kind === 'Table' && object.name === nftTable && sweeps.request());
+  return {
+    async start() {
+      recalled = await saved?.read();
+    },
+    stop: () => saved?.stop(),
+  };
+}

@@ -1,0 +1,209 @@
+/** Reads the WireGuard devices, because the kernel announces no handshake: often after a change, and every ten seconds otherwise. */
+import { encryptionTables, generationOfDevice, guardTable } from '../../../src/kernel/marks.ts';
+import type { KernelObject } from '../../../src/kernel/objects.ts';
+import { tunnelEncapsulations } from '../../../src/kernel/switch-tunnels.ts';
+import type { SeenWireGuard } from '../../../src/kernel/wireguard.ts';
+import type { Log } from '../../../src/log.ts';
+import type { EncryptionState } from '../../../src/model/encryption.ts';
+import { deviceOfGeneration, deviceOwner, routesOwner } from '../../../src/node/encryption/kernel.ts';
+import { handshakeKey, type WireGuardFacts } from '../../../src/node/facts.ts';
+import { guardOwner } from '../../../src/node/host/tunnel-guard.ts';
+import { equal } from '../../../src/store/equal.ts';
+import { newestGeneration } from '../../../src/topology/encryption/state.ts';
+import { CommandError } from '../host/command.ts';
+import { askSwitch } from '../host/control-socket.ts';
+import { gather, Retrigger } from '../host/retrigger.ts';
+import { readNetwork } from '../kernel/drivers/ip.ts';
+import { ourTables } from '../kernel/drivers/tables.ts';
+import { showWireGuard } from '../kernel/drivers/wireguard.ts';
+import type { NodeKernel } from '../node-kernel.ts';
+
+/** How {@link Handshakes} are set up. */
+export type HandshakesOptions = {
+  readonly kernel: Pick<NodeKernel, 'settled' | 'check' | 'onChanged'>;
+  readonly onFacts: (facts: WireGuardFacts | undefined) => void;
+  readonly log: Log;
+};
+
+/** Milliseconds between two readings. */
+const pauses = { first: 200, most: 10_000 } as const;
+
+/** Seconds for which a handshake counts. WireGuard repeats it after 120 to 145 s, and refuses keys that are older than 180 s. */
+const RECENT_SECONDS = 200;
+
+/** Milliseconds for which a lost path is not reported while encryption is enforced. Otherwise each new key would make all agents write twice. */
+const GRACE_MS = 5_000;
+
+/** Milliseconds after which a new key without a handshake is reported. WireGuard tries every 5 s. */
+const STALLED_MS = 20_000;
+
+type Devices = ReadonlyMap<number, SeenWireGuard>;
+
+/** The readings of one node. */
+export class Handshakes {
+  readonly #options: HandshakesOptions;
+  readonly #due: Retrigger;
+  #state: EncryptionState | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #pauseMs: number = pauses.first;
+  /** Whether flows of Open vSwitch may have cached an IPv6 route from before a change. An agent that was killed may have left some. */
+  #hasStaleFlows = true;
+  /** The devices without what changes by itself. */
+  #settings: unknown;
+  #working: ReadonlySet<string> = new Set();
+  /** When each path stopped working, in the time of `performance.now()`. */
+  readonly #lostAt = new Map<string, number>();
+  /** Since when each new key waits for its first handshake, in the same time. */
+  #waitingSince: ReadonlyMap<string, number> = new Map();
+
+  constructor(options: HandshakesOptions) {
+    this.#options = options;
+    this.#due = new Retrigger(() => this.#read(), {
+      gatherMs: gather.briefly,
+      onError(error) {
+        if (!(error instanceof CommandError)) throw error;
+        options.log.warn('cannot read the WireGuard devices; retrying', { error });
+      },
+    });
+    options.kernel.onChanged((object) => this.#changed(object));
+  }
+
+  /** Sets the state; `undefined` ends the readings. */
+  want(state: EncryptionState | undefined): void {
+    const wasOn = this.#state !== undefined;
+    this.#state = state;
+    if (state) this.#hurry();
+    else if (wasOn) this.#options.onFacts(undefined);
+  }
+
+  /** Resolves when nothing is under way any more. */
+  async stop(): Promise<void> {
+    await this.#due.stop();
+    clearTimeout(this.#timer);
+  }
+
+  #changed(object: KernelObject | undefined): void {
+    if (!this.#state) return;
+    const isRouting = object?.kind === 'TunnelRoutes' || (object?.kind === 'Rule' && object.udpPort !== undefined);
+    this.#hasStaleFlows ||= isRouting;
+    if (!object || isRouting || object.kind === 'WireGuard' || object.kind === 'WireGuardPeers') this.#hurry();
+  }
+
+  #hurry(): void {
+    this.#pauseMs = pauses.first;
+    this.#due.raise();
+  }
+
+  async #read(): Promise<void> {
+    const state = this.#state;
+    if (!state) return;
+    const { kernel, onFacts } = this.#options;
+    await Promise.all([kernel.settled(routesOwner), kernel.settled(guardOwner)]);
+    const network = await readNetwork();
+    const devices = new Map<number, SeenWireGuard>();
+    for (const generation of state.generations) {
+      const name = deviceOfGeneration(generation);
+      const seen = network.links.has(name) && (await showWireGuard(name).catch((error) => this.#withoutProgram(error)));
+      if (seen) devices.set(generation, seen);
+    }
+    const routes = new Map<string, number>();
+    for (const { table, destination, interface: device = '' } of network.routes) {
+      const generation = Number(table) === encryptionTables.peers ? generationOfDevice(device) : undefined;
+      if (generation !== undefined) routes.set(destination.replace(/\/.*/, ''), generation);
+    }
+    if ([...routes.keys()].some((address) => address.includes(':'))) await this.#purgeFlows();
+    const isEnding = state.phase === 'Opening' || state.phase === 'Stopping';
+    const isClosed =
+      isEnding &&
+      (network.routes.some(({ table }) => Number(table) === encryptionTables.closed) ||
+        (await ourTables()).includes(`inet ${guardTable}`));
+    const hasLeftPrevious = await hasLeft(state);
+    if (!this.#state) return;
+    const { handshakes, working } = pathsOf(devices, routes);
+    const keys = new Map(
+      [...devices].flatMap(([generation, { publicKey }]) => (publicKey ? [[generation, publicKey]] : [])),
+    );
+    const reached = this.#withGrace(working, state.phase === 'Enforced');
+    const stalled = this.#stalled(state.generations.length > 1 ? devices.get(newestGeneration(state)) : undefined);
+    onFacts({ revision: state.revision, keys, handshakes, routes, reached, stalled, isClosed, hasLeftPrevious });
+    const peers = [...devices.values()].reduce((sum, device) => sum + device.peers.size, 0);
+    this.#schedule(
+      handshakes.size < peers || isEnding || (state.previousEncapsulation !== undefined && !hasLeftPrevious),
+    );
+    await this.#repair(devices, state);
+  }
+
+  /** The reconciler reports a missing program. The node then has no keys. */
+  #withoutProgram(error: unknown): undefined {
+    if (!(error instanceof CommandError && error.message.includes('ENOENT'))) throw error;
+  }
+
+  /** Over IPv6, a flow in the kernel keeps its route although a rule now leads to another table. */
+  async #purgeFlows(): Promise<void> {
+    if (!this.#hasStaleFlows) return;
+    this.#hasStaleFlows = false;
+    await askSwitch('revalidator/purge').catch((error: unknown) => {
+      this.#hasStaleFlows = true;
+      throw error;
+    });
+  }
+
+  #withGrace(working: ReadonlySet<string>, isEnforced: boolean): ReadonlySet<string> {
+    const now = performance.now();
+    for (const address of this.#working) if (!working.has(address)) this.#lostAt.set(address, now);
+    for (const [address, since] of this.#lostAt)
+      if (!isEnforced || working.has(address) || now - since >= GRACE_MS) this.#lostAt.delete(address);
+    this.#working = working;
+    return new Set([...working, ...this.#lostAt.keys()]);
+  }
+
+  #stalled(device: SeenWireGuard | undefined): ReadonlySet<string> {
+    const now = performance.now();
+    const waiting = [...(device?.peers ?? [])].filter(([, { handshake }]) => handshake === 0);
+    this.#waitingSince = new Map(waiting.map(([key]) => [key, this.#waitingSince.get(key) ?? now]));
+    const overdue = waiting.filter(([key]) => now - this.#waitingSince.get(key)! >= STALLED_MS);
+    return new Set(overdue.map(([, { allowed }]) => allowed.replace(/\/.*/, '')));
+  }
+
+  #schedule(isWaiting: boolean): void {
+    const pauseMs = Math.min(isWaiting ? this.#pauseMs : pauses.most, this.#lostAt.size > 0 ? 1_000 : pauses.most);
+    this.#pauseMs = Math.min(this.#pauseMs * 1.5, pauses.most);
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#due.raise(), pauseMs).unref();
+  }
+
+  /** Has the reconciler check the devices if their settings have changed: another program may have done that. */
+  async #repair(devices: Devices, { generations }: EncryptionState): Promise<void> {
+    const settings = [...devices.values()].map(({ peers, ...device }) => ({
+      ...device,
+      peers: new Map([...peers].map(([key, { handshake: _handshake, ...peer }]) => [key, peer])),
+    }));
+    if (equal(settings, this.#settings)) return;
+    this.#settings = settings;
+    await this.#options.kernel.check(generations.map(deviceOwner));
+  }
+}
+
+/** The kernel's flows go on without ovs-vswitchd, so no answer means no. */
+async function hasLeft({ previousEncapsulation: previous }: EncryptionState): Promise<boolean> {
+  if (previous === undefined) return false;
+  return askSwitch('dpif/show').then(
+    (listing) => !tunnelEncapsulations(listing).has(previous),
+    () => false,
+  );
+}
+
+function pathsOf(devices: Devices, routes: ReadonlyMap<string, number>) {
+  const handshakes = new Map<string, boolean>();
+  const working = new Set<string>();
+  const now = Date.now() / 1000;
+  for (const [generation, { peers }] of devices)
+    for (const [key, { handshake, allowed }] of peers) {
+      if (handshake === 0) continue;
+      const isRecent = Math.abs(now - handshake) < RECENT_SECONDS;
+      const address = allowed.replace(/\/.*/, '');
+      handshakes.set(handshakeKey(generation, key), isRecent);
+      if (isRecent && routes.get(address) === generation) working.add(address);
+    }
+  return { handshakes, working };
+}

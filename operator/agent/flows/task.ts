@@ -1,0 +1,87 @@
+/** Reports first packets while somebody watches flows, and counts drops all the time. */
+import type { NodeFlows } from '../../../src/api/index.ts';
+import { KubeError } from '../../../src/kube/index.ts';
+import { integrationBridge } from '../../../src/model/port-names.ts';
+import { ipBehindSandbox } from '../../../src/node/pods/sandbox-ip.ts';
+import { exchange } from '../host/bridge-socket.ts';
+import { CommandError } from '../host/command.ts';
+import { reachable } from '../host/pod-netns.ts';
+import { Poller } from '../host/poller.ts';
+import type { Core, Task } from '../task.ts';
+import { DropCounters } from './drop-counters.ts';
+import { IsolatingPolicies } from './isolating-policies.ts';
+import { dropMetrics } from './metrics.ts';
+import type { PodPort } from './open-connections.ts';
+import { FlowReporter } from './reporter.ts';
+
+/** Milliseconds between two readings of the counters. */
+const COUNT_MS = 10_000;
+
+/** The task that reports. */
+export function flowReports({ node, client, store, followed, log }: Core): Task {
+  let reporter: FlowReporter | undefined;
+  let isStopped = false;
+  followed.add(
+    'flows',
+    (world) => {
+      const { meta, spec } = world.get('NodeFlows', node) ?? {};
+      return { uid: meta?.uid, spec };
+    },
+    ({ uid, spec }) => {
+      if (reporter && spec && reporter.uid === uid) reporter.intervalMs = spec.intervalMilliseconds;
+      else {
+        reporter?.stop();
+        const object = store.raw('NodeFlows', node) as NodeFlows | undefined;
+        reporter = object && !isStopped ? new FlowReporter(client, object, log) : undefined;
+      }
+      void reporter?.listFor(spec?.newestReader, () => podPorts(store.world));
+    },
+  );
+  return {
+    stop() {
+      isStopped = true;
+      reporter?.stop();
+    },
+  };
+}
+
+const podPorts = (world: Core['store']['world']): readonly PodPort[] =>
+  world.all('Sandbox').flatMap((key) => {
+    const { netns, addresses } = world.get('Sandbox', key)!;
+    const vpc = world.get('Subnet', ipBehindSandbox(world, key)?.spec.subnet ?? '')?.spec.vpc;
+    return vpc === undefined
+      ? []
+      : [{ netns: reachable(netns), addresses: addresses.map(({ cidr }) => cidr.split('/')[0]!), vpc }];
+  });
+
+/** The task that counts. */
+export function dropCounts({ options, client, store: { world }, database, log }: Core): Task {
+  const { registry, onBug } = options;
+  if (!registry) return {};
+  const observeDrops = dropMetrics(registry);
+  const stopping = new AbortController();
+  const policies = new IsolatingPolicies(client, world);
+  const counters = new DropCounters({
+    world,
+    ports: () =>
+      world.all('Sandbox').flatMap((key) => {
+        const number = Number(database.interfaceRow(world.get('Sandbox', key)?.hostInterface ?? '')?.ofport);
+        const ip = ipBehindSandbox(world, key);
+        return ip && number > 0 ? [{ number, ip }] : [];
+      }),
+    ask: (request) => exchange(integrationBridge, request, COUNT_MS),
+    isolating: (ip, direction) => policies.of(ip, direction, stopping.signal),
+  });
+  const poller = new Poller(COUNT_MS, async () => {
+    try {
+      policies.expire();
+      for (const drops of await counters.read()) observeDrops(drops);
+    } catch (error) {
+      if (stopping.signal.aborted) return;
+      if (!(error instanceof CommandError || error instanceof KubeError)) return onBug(error);
+      // The next reading has these packets too.
+      log.debug('cannot count dropped packets', { error });
+    }
+  });
+  return { run: () => poller.runUntil(stopping.signal), stop: () => stopping.abort() };
+}

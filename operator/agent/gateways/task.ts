@@ -1,0 +1,13 @@
+/** What the node does for the Gateways that it carries. */
+import { dirname } from 'node:path';
+import type { Core, Task } from '../task.ts';
+import { NodeGateways } from './node-gateways.ts';
+
+/** The task. */
+export function gateways({ options, node, store, client, facts, followed, connections, log }: Core): Task {
+  const folder = dirname(options.cniSocket);
+  const { onBug } = options;
+  const all = new NodeGateways({ node, store, client, connections, folder, onFacts: facts('Gateways'), onBug, log });
+  all.follow(followed);
+  return { start: () => all.recall(), stop: () => all.stop() };
+}

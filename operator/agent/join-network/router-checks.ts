@@ -1,0 +1,142 @@
+/**
+ * Asks the routers of Vpcs for their addresses until they answer: on node attachments, and on node links. ovn-controller answers IPv6
+ * solicitations over a connection of its own (pinctrl in its log). If br-int did not exist when it started, it retries that connection only every 8 s,
+ * and until then IPv6 does not work although all flows are in place.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Log } from '../../../src/log.ts';
+import type { RouterFacts } from '../../../src/node/facts.ts';
+import type { RouterCheck } from '../../../src/node/join-network/router-checks.ts';
+import { equal } from '../../../src/store/equal.ts';
+import { refusal } from '../kernel/driver.ts';
+import { solicit } from '../kernel/drivers/neighbours.ts';
+import { Condition } from '../pods/condition.ts';
+
+/** How {@link RouterChecks} is set up. */
+export type RouterChecksOptions = {
+  /** Called with the result for a port; with `undefined` while there is none. */
+  readonly onFacts: (port: string, facts: RouterFacts | undefined) => void;
+  /** Called once when the router on a node link stays silent: an earlier agent may have died before it replaced the port. */
+  readonly onSilentLink: (port: string) => void;
+  readonly log: Log;
+};
+
+/** In milliseconds. */
+const times = {
+  /** Pauses between two questions: the first, the longest, and the longest where no answer is expected. */
+  firstPause: 10,
+  longestPause: 1_000,
+  idlePause: 5_000,
+  /** How long a router may be silent on an attachment, and on a node link. */
+  attachment: 3_000,
+  link: 15_000,
+  /** How long a pod waits for the link of its Vpc. */
+  pod: 30_000,
+} as const;
+
+type Running = { readonly check: RouterCheck; readonly stop: AbortController; hasAnswered: boolean };
+
+/** The checks of one node. */
+export class RouterChecks {
+  readonly #options: RouterChecksOptions;
+  /** By port. */
+  #checks = new Map<string, Running>();
+  readonly #asking = new Set<Promise<void>>();
+  /** Ports that were reported as silent, and have not answered since. */
+  readonly #silentLinks = new Set<string>();
+  readonly #waiters = new Condition();
+  #isStopped = false;
+
+  constructor(options: RouterChecksOptions) {
+    this.#options = options;
+  }
+
+  /** Sets the routers to ask. */
+  want(checks: readonly RouterCheck[]): void {
+    if (this.#isStopped) return;
+    const before = this.#checks;
+    this.#checks = new Map(checks.map((check) => [check.port, this.#continue(check, before.get(check.port))]));
+    for (const [port, { stop }] of before) {
+      if (this.#checks.has(port)) continue;
+      stop.abort();
+      this.#silentLinks.delete(port);
+      this.#options.onFacts(port, undefined);
+    }
+    this.#waiters.changed();
+  }
+
+  /** Whether the node link of a Vpc works. */
+  works(vpc: string): boolean {
+    return this.#linkOf(vpc)?.hasAnswered === true;
+  }
+
+  /** Resolves when the node link of a Vpc works, or when it has none. After half a minute it resolves anyway: a pod without cluster DNS is better than no pod. */
+  async ready(vpc: string, limitMs: number = times.pod): Promise<void> {
+    const isReady = () => this.#isStopped || this.#linkOf(vpc)?.hasAnswered !== false;
+    if (isReady()) return;
+    await this.#waiters.until(isReady, AbortSignal.timeout(limitMs)).catch(() => {
+      this.#options.log.warn('a pod starts without the Services of other Vpcs: the node link does not work yet', {
+        vpc,
+      });
+    });
+  }
+
+  /** Resolves when nothing is under way any more. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#waiters.changed();
+    for (const { stop } of this.#checks.values()) stop.abort();
+    await Promise.all(this.#asking);
+  }
+
+  #linkOf(vpc: string): Running | undefined {
+    return [...this.#checks.values()].find(({ check }) => check.netns === vpc);
+  }
+
+  /** An answer counts until the port is replaced or the router's addresses change. */
+  #continue(check: RouterCheck, before: Running | undefined): Running {
+    if (before && equal(before.check, check)) return before;
+    before?.stop.abort();
+    const isSameRouter = equal([check.losses, check.addresses], [before?.check.losses, before?.check.addresses]);
+    const running = { check, stop: new AbortController(), hasAnswered: isSameRouter && before?.hasAnswered === true };
+    if (!isSameRouter) this.#options.onFacts(check.port, undefined);
+    if (!running.hasAnswered && check.state !== 'unconfigured') {
+      const asking: Promise<void> = this.#ask(running).then(() => void this.#asking.delete(asking));
+      this.#asking.add(asking);
+    }
+    return running;
+  }
+
+  async #ask(running: Running): Promise<void> {
+    const { port, netns, device, addresses, state } = running.check;
+    const { onFacts, onSilentLink, log } = this.#options;
+    const { signal } = running.stop;
+    const late = performance.now() + (netns === undefined ? times.attachment : times.link);
+    const longest = state === 'expected' ? times.longestPause : times.idlePause;
+    let reported: string | undefined;
+    for (let pause: number = times.firstPause; !signal.aborted; pause = Math.min(pause * 1.5, longest)) {
+      // It fails while the interface is being replaced.
+      const [silent] = await solicit({ netns, device }, addresses).catch(
+        (error: unknown) => refusal(error) && addresses,
+      );
+      if (signal.aborted) return;
+      if (silent === undefined) {
+        running.hasAnswered = true;
+        this.#silentLinks.delete(port);
+        onFacts(port, { silent });
+        this.#waiters.changed();
+        return;
+      }
+      if (state === 'expected' && performance.now() >= late && silent !== reported) {
+        reported = silent;
+        log.warn('the router of a Vpc does not answer: check that ovn-controller runs', { port, address: silent });
+        onFacts(port, { silent });
+        if (netns !== undefined && !this.#silentLinks.has(port)) {
+          this.#silentLinks.add(port);
+          onSilentLink(port);
+        }
+      }
+      await delay(pause, undefined, { signal, ref: false }).catch(() => undefined);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+/**
+ * Probes other nodes in rounds. It counts rounds and not time, and a probe has until the next round for its answer. So an agent that gets no
+ * processor for a while concludes nothing from that.
+ */
+import { type ProbeResult, type ProbeTarget, roundsToFail } from '../../../src/node/join-network/tunnel-probes.ts';
+import { equal } from '../../../src/store/equal.ts';
+import type { Probe } from '../host/udp-probe.ts';
+
+/** How a {@link TunnelProber} is set up. */
+export type TunnelProberOptions = {
+  /** Asks the API server. `undefined`: the node can't be expected to answer. Without an answer, the last target stands. */
+  readonly targetOf: (node: string, last: ProbeTarget | undefined) => Promise<ProbeTarget | undefined>;
+  readonly send: (address: string, bytes: number) => Probe;
+  readonly onProbe: (size: 'small' | 'full', isAnswered: boolean) => void;
+};
+
+type Peer = {
+  target: ProbeTarget | undefined;
+  /** Rounds since the API server was asked. */
+  age: number;
+  /** Rounds in a row in which no full-size probe was answered, and no probe at all. */
+  fullLost: number;
+  allLost: number;
+  hasAnswered: boolean;
+  full?: Probe | undefined;
+  small?: Probe | undefined;
+};
+
+/** Rounds after which the API server is asked again: about a node that fails or is not probed, and about one that answers. */
+const askAfter = { trouble: roundsToFail, health: 240 } as const;
+
+/** The probes of one node. */
+export class TunnelProber {
+  readonly #options: TunnelProberOptions;
+  readonly #peers = new Map<string, Peer>();
+
+  constructor(options: TunnelProberOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Judges the probes of the last round, and sends new ones.
+   * @returns the nodes that answer or have failed, and whether any others are still in doubt
+   */
+  async round(nodes: readonly string[]): Promise<{ results: readonly ProbeResult[]; isSettled: boolean }> {
+    for (const [node, peer] of this.#peers) {
+      this.#judge(peer);
+      if (!nodes.includes(node)) this.#peers.delete(node);
+    }
+    const results: ProbeResult[] = [];
+    let isSettled = true;
+    for (const node of nodes) {
+      const peer = await this.#refreshed(node);
+      const { target, fullLost, allLost, hasAnswered } = peer;
+      if (!target) continue;
+      const loses = fullLost < roundsToFail ? 'nothing' : allLost < roundsToFail ? 'large' : 'all';
+      if (hasAnswered || loses !== 'nothing') results.push({ node, loses, mtu: target.mtu });
+      else isSettled = false;
+      peer.full = this.#options.send(target.address, target.payload);
+      if (fullLost > 0) peer.small = this.#options.send(target.address, 0);
+    }
+    return { results, isSettled };
+  }
+
+  /** Forgets everything. */
+  reset(): void {
+    for (const { full, small } of this.#peers.values()) for (const probe of [full, small]) probe?.end();
+    this.#peers.clear();
+  }
+
+  #judge(peer: Peer): void {
+    const [full, small] = [peer.full?.end(), peer.small?.end()];
+    peer.full = peer.small = undefined;
+    peer.age++;
+    if (full === undefined) return;
+    this.#options.onProbe('full', full);
+    if (small !== undefined) this.#options.onProbe('small', small);
+    peer.hasAnswered ||= full;
+    peer.fullLost = full ? 0 : peer.fullLost + 1;
+    peer.allLost = full || small ? 0 : peer.allLost + 1;
+  }
+
+  /** Each loss that leads up to a failure is checked against the node's own report: it may be restarting. */
+  async #refreshed(node: string): Promise<Peer> {
+    const known = this.#peers.get(node);
+    if (known) {
+      const { target, age, fullLost } = known;
+      const isInDoubt = fullLost > 0 && fullLost <= roundsToFail;
+      if (!isInDoubt && age < (target && fullLost === 0 ? askAfter.health : askAfter.trouble)) return known;
+    }
+    const target = await this.#options.targetOf(node, known?.target);
+    const peer: Peer =
+      known && equal(target, known.target)
+        ? { ...known, age: 0 }
+        : { target, age: 0, fullLost: 0, allLost: 0, hasAnswered: false };
+    this.#peers.set(node, peer);
+    return peer;
+  }
+}

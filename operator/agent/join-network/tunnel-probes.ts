@@ -1,0 +1,132 @@
+/** Probes a few other nodes through the overlay, and puts what fails into the store. It starts no program and opens no port. */
+import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
+import { anySignal } from '../../../src/any-signal.ts';
+import { kinds, type NodeNetwork } from '../../../src/api/index.ts';
+import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
+import { tunnelPorts } from '../../../src/net/tunnel.ts';
+import { wireGuardPorts } from '../../../src/net/wireguard.ts';
+import { local, type TunnelFacts } from '../../../src/node/facts.ts';
+import { encapsulationOf } from '../../../src/node/host/chassis.ts';
+import { type NodeAttachment, nodeAttachments } from '../../../src/node/join-network/node-attachments.ts';
+import {
+  earlierTunnelFacts,
+  hasTunnels,
+  probedNodes,
+  probePort,
+  probeTarget,
+  ringMembers,
+  tunnelFacts,
+} from '../../../src/node/join-network/tunnel-probes.ts';
+import { equal } from '../../../src/store/equal.ts';
+import { encryptionState } from '../../../src/topology/encryption/state.ts';
+import { sendProbe } from '../host/udp-probe.ts';
+import type { Core, Task } from '../task.ts';
+import { probeMetrics } from './tunnel-metrics.ts';
+import { TunnelProber } from './tunnel-prober.ts';
+
+/** Milliseconds that the API server gets. A small MTU on the path can stall its answers too. */
+const ANSWER_MS = 5_000;
+
+/** The task. */
+export function tunnelProbes({ options, node, client, store, followed, facts, readiness, log }: Core): Task {
+  if (!options.probes) return {};
+  const { intervalMs } = options.probes;
+  const observer = options.registry && probeMetrics(options.registry);
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  let own: readonly NodeAttachment[] = [];
+  let members: readonly string[] = [];
+  /** Chosen at most once a round, however many nodes join. */
+  let nodes: readonly string[] | undefined;
+  let ports = '';
+  let found: TunnelFacts | undefined;
+  let isRecalled = false;
+  let running: Promise<void> | undefined;
+  const prober = new TunnelProber({
+    targetOf: (name, last) =>
+      client
+        .get<KubeObject & NodeNetwork>(
+          kinds.NodeNetwork,
+          { name },
+          { signal: anySignal(signal, AbortSignal.timeout(ANSWER_MS)) },
+        )
+        .then(
+          (other) => probeTarget(own, other),
+          (error: unknown) => {
+            log.debug('cannot read the NodeNetwork of a probed node', { node: name, error });
+            return error instanceof KubeError && error.notFound ? undefined : last;
+          },
+        ),
+    send: (address, bytes) => sendProbe(address, probePort, bytes),
+    onProbe: (size, isAnswered) => observer?.probed(size, isAnswered),
+  });
+  const conclude = (now: TunnelFacts | undefined): void => {
+    if (equal(now, found)) return;
+    found = now;
+    if (now) log.warn(now.message);
+    else log.info('no probes through the tunnels fail any more');
+    facts('Tunnels')(local, now);
+  };
+  followed.add(
+    'probed nodes',
+    (world) => ringMembers(world, node),
+    (now) => {
+      [members, nodes] = [now, undefined];
+    },
+  );
+  followed.add(
+    'probed tunnels',
+    (world) => ({
+      own: world.derive(nodeAttachments, node) ?? [],
+      ports: world.derive(encryptionState, '')
+        ? wireGuardPorts.join(' and ')
+        : String(tunnelPorts[encapsulationOf(world, node)]),
+    }),
+    (now) => {
+      // Targets depend on the node's own Vpcs, families and MTU.
+      const ends = (all: readonly NodeAttachment[]) => all.map(({ vpc, gateways, mtu }) => [vpc, gateways, mtu]);
+      if (!equal(ends(now.own), ends(own))) prober.reset();
+      ({ own, ports } = now);
+    },
+  );
+
+  async function round(): Promise<void> {
+    const verdicts = readiness.report?.verdicts;
+    if (!verdicts) return;
+    const isUp = hasTunnels(verdicts.Ready);
+    if (!isUp) prober.reset();
+    nodes ??= probedNodes(members, node);
+    const { results, isSettled } = await prober.round(isUp ? nodes : []);
+    if (signal.aborted) return;
+    const now = tunnelFacts(results, ports);
+    if (!isSettled && found) return;
+    observer?.judged(results);
+    conclude(now);
+  }
+
+  async function loop(): Promise<void> {
+    // Agents that start together do not probe together.
+    for (let pause = Math.random() * intervalMs; !signal.aborted; pause = intervalMs) {
+      await delay(pause, undefined, { signal, ref: false }).catch(() => undefined);
+      // After a stall, timers fire before Node.js reads the answers that have come meanwhile.
+      await nextTurn();
+      if (!signal.aborted) await round();
+    }
+    prober.reset();
+  }
+
+  return {
+    run() {
+      running = loop().catch(options.onBug);
+    },
+    storeChanged() {
+      if (isRecalled) return;
+      isRecalled = true;
+      conclude(earlierTunnelFacts((store.raw('NodeNetwork', node) as NodeNetwork | undefined)?.status?.conditions));
+    },
+    stop() {
+      stopping.abort();
+      return running;
+    },
+  };
+}

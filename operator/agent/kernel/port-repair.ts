@@ -1,0 +1,168 @@
+/**
+ * Has ovs-vswitchd open an interface again that another program deleted. Its userspace datapath does not notice a deletion, and on the kernel's
+ * datapath ovn-controller can keep the flows for the old port. So the agent counts the losses of each port, and the line requests a port number that
+ * follows from the count.
+ */
+import type { Log } from '../../../src/log.ts';
+import type { DeviceFacts } from '../../../src/node/facts.ts';
+import { lossesOf, requestedPort } from '../../../src/node/join-network/attachment.ts';
+import { requestedMirrorPort } from '../../../src/node/mirrors/mirrors.ts';
+import { linkLossesOf, requestedLinkPort } from '../../../src/node/node-links/node-links.ts';
+import { nodeInstallation } from '../../../src/node/ownership.ts';
+import type { Row } from '../../../src/ovsdb/index.ts';
+import { readStamp } from '../../../src/reconcile/ownership.ts';
+import { equal } from '../../../src/store/equal.ts';
+import { gather, Retrigger, settleEach } from '../host/retrigger.ts';
+import { showDevice } from './drivers/ip.ts';
+
+/** ovs-vswitchd creates the interfaces of attachments and mirrors. The reconciler creates those of node links. */
+export type PortUse = 'attachment' | 'mirror' | 'link';
+
+/** A port that the agent wants. */
+export type WantedPort = {
+  readonly device: string;
+  /** Whether the reconciler has a problem with the interface, which may be that it is missing. */
+  readonly isDoubted: boolean;
+};
+
+/** How a {@link PortRepair} is set up. */
+export type PortRepairOptions = {
+  /** The row of a device in the table Interface. */
+  readonly rowOf: (device: string) => Row | undefined;
+  /** Called when the facts of a device change; with `undefined` when it is no longer wanted. */
+  readonly onFacts: (device: string, facts: DeviceFacts | undefined) => void;
+  readonly log: Log;
+};
+
+const requests: Readonly<Record<PortUse, (device: string, losses: number) => number | undefined>> = {
+  attachment: (_device, losses) => requestedPort(losses),
+  mirror: requestedMirrorPort,
+  link: requestedLinkPort,
+};
+
+type Port = {
+  readonly use: PortUse;
+  isDoubted: boolean;
+  losses: number;
+  /** Whether ovs-vswitchd has had the interface open since the last loss. */
+  wasOpen: boolean;
+  reported?: DeviceFacts | undefined;
+};
+
+/** The ports of one node. */
+export class PortRepair {
+  readonly #options: PortRepairOptions;
+  readonly #ports = new Map<string, Port>();
+  readonly #due = new Retrigger(() => settleEach([...this.#ports], (each) => this.#check(...each)), {
+    gatherMs: gather.briefly,
+  });
+  /** Interfaces that were created before the database was read; `undefined` from then on. */
+  #createdEarly: Set<string> | undefined = new Set();
+
+  constructor(options: PortRepairOptions) {
+    this.#options = options;
+  }
+
+  /** Takes over what the agent requested before a restart. Must be called before the line compares it with what is wanted. */
+  recall(attachments: readonly string[], links: readonly string[]): void {
+    const requested = (device: string) => numberOf(this.#options.rowOf(device)?.ofport_request);
+    const recall = (device: string, use: PortUse, losses: number) =>
+      this.#ports.set(device, { use, isDoubted: false, ...this.#ports.get(device), losses, wasOpen: use === 'link' });
+    for (const device of attachments) recall(device, 'attachment', lossesOf(requested(device)));
+    for (const device of links) recall(device, 'link', linkLossesOf(requested(device)));
+    const created = this.#createdEarly ?? [];
+    this.#createdEarly = undefined;
+    for (const device of created) this.replace(device);
+    this.#update();
+  }
+
+  /** Sets the wanted ports of one use. */
+  want(use: PortUse, wanted: readonly WantedPort[]): void {
+    for (const [device, port] of this.#ports) {
+      if (port.use !== use || wanted.some((each) => each.device === device)) continue;
+      this.#ports.delete(device);
+      this.#options.onFacts(device, undefined);
+    }
+    for (const { device, isDoubted } of wanted) {
+      const port = this.#ports.get(device) ?? { use, isDoubted, losses: 0, wasOpen: false };
+      port.isDoubted = isDoubted;
+      this.#ports.set(device, port);
+    }
+    this.#update();
+  }
+
+  /** To be called with the name of each row of the table Interface that changed. */
+  changed(device: string): void {
+    if (this.#ports.has(device)) this.#update();
+  }
+
+  /** Replaces the port of a node link, whose interface is about to be created again. Does nothing if ovs-vswitchd never had it open. */
+  replace(device: string): void {
+    this.#createdEarly?.add(device);
+    const port = this.#ports.get(device);
+    if (port?.wasOpen && !this.#createdEarly) this.#lose(device, port);
+  }
+
+  /** Resolves when nothing is under way any more. */
+  stop(): Promise<void> {
+    return this.#due.stop();
+  }
+
+  #update(): void {
+    if (this.#createdEarly) return;
+    for (const [device, port] of this.#ports) {
+      // A row without any number is new. On the kernel's datapath the number becomes -1 when the interface is deleted.
+      if (numberOf(this.#options.rowOf(device)?.ofport) === undefined) port.wasOpen = false;
+      port.wasOpen ||= this.#isOpen(device, port);
+      this.#report(device, port);
+      if (port.isDoubted && port.use !== 'link') this.#due.raise();
+    }
+  }
+
+  /** Whether ovs-vswitchd has fulfilled the last request. Before that it may still be creating the interface. */
+  #isOpen(device: string, { use, losses }: Port): boolean {
+    const row = this.#options.rowOf(device);
+    const [number = 0, asked] = [numberOf(row?.ofport), requests[use](device, losses)];
+    if (number <= 0 || numberOf(row?.ofport_request) !== asked) return false;
+    // It leaves a port as it is if another one has asked for the same number, as several can have done under an earlier agent.
+    const isShared = () =>
+      [...this.#ports].some(([name, other]) => name !== device && requests[other.use](name, other.losses) === asked);
+    return (asked ?? number) === number || isShared();
+  }
+
+  async #check(device: string, port: Port): Promise<void> {
+    // The kernel is read after the database: a port that had its number by then has had its interface.
+    if (!port.isDoubted || port.use === 'link' || !port.wasOpen || (await showDevice(device))) return;
+    if (port.wasOpen && this.#ports.get(device) === port) this.#lose(device, port);
+  }
+
+  #lose(device: string, port: Port): void {
+    this.#options.log.warn('the interface of a port was lost; replacing the port', { device });
+    // Attachments share one range of numbers, and ovs-vswitchd gives a number to one port only.
+    const rivals = port.use === 'attachment' ? [...this.#ports.values()].filter(({ use }) => use === port.use) : [port];
+    port.losses = Math.max(...rivals.map(({ losses }) => losses)) + 1;
+    port.wasOpen = false;
+    this.#report(device, port);
+  }
+
+  #report(device: string, port: Port): void {
+    const facts = this.#factsOf(device, port);
+    if (equal(facts, port.reported)) return;
+    port.reported = facts;
+    this.#options.onFacts(device, facts);
+  }
+
+  #factsOf(device: string, { use, losses }: Port): DeviceFacts | undefined {
+    if (use !== 'mirror') return { losses, problem: undefined };
+    // A user chose the name, and another program may have an interface of that name: it is ours only when ovs-vswitchd created it for our row.
+    const row = this.#options.rowOf(device);
+    if (!row || !readStamp(row.external_ids, nodeInstallation)) return undefined;
+    if (typeof row.error === 'string' && row.error !== '') {
+      const problem = `Open vSwitch cannot create the interface ${device}: ${row.error}. If another program created an interface of this name, remove it or give the mirror's interface another name.`;
+      return { losses, problem };
+    }
+    return losses > 0 || (numberOf(row.ofport) ?? 0) > 0 ? { losses, problem: undefined } : undefined;
+  }
+}
+
+const numberOf = (value: unknown): number | undefined => (typeof value === 'number' ? value : undefined);

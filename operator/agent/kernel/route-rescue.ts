@@ -1,0 +1,28 @@
+/** Until the API server has answered, deletes the agent's own routes that may be the reason why it does not. */
+
+import type { Core, Task } from '../task.ts';
+import { deleteHarmfulRoutes } from './drivers/ip.ts';
+
+/** Time between two checks, in milliseconds. */
+const INTERVAL_MS = 10_000;
+
+/** The task. */
+export function routeRescue({ database, host, log }: Core): Task {
+  let timer: NodeJS.Timeout | undefined;
+  const rescue = async (): Promise<void> => {
+    const done = await deleteHarmfulRoutes(database.interfacesOf('NodeNetwork'), host.facts.serverAddresses ?? []);
+    if (done.length === 0) return;
+    log.warn('the API server does not answer: deleting routes into Vpcs that cut off networks of the node', {
+      commands: done.map((command) => command.join(' ')),
+    });
+  };
+  const failed = (error: unknown) =>
+    log.warn('cannot delete routes that cut off networks of the node; retrying', { error });
+  return {
+    recall() {
+      timer = setInterval(() => rescue().catch(failed), INTERVAL_MS).unref();
+    },
+    run: () => clearInterval(timer),
+    stop: () => clearInterval(timer),
+  };
+}

@@ -1,0 +1,19 @@
+/** Hands the first interface of a migrating virtual machine over from its old pod to its new pod (docs/decisions/live-migration.md). */
+import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
+import { type MigratingPort, migratingPorts } from '../../../src/node/pods/migrating-ports.ts';
+import type { Core, Task } from '../task.ts';
+import { Workers } from '../workers.ts';
+import { awaitGuest } from './new-pod.ts';
+import { silenceOldPod } from './old-pod.ts';
+
+/** The task. */
+export function guestArrivals(core: Core): Task {
+  if (!core.options.resumesConnections) return {};
+  const pods = new Workers((port: MigratingPort) => (port.isSource ? silenceOldPod : awaitGuest)(core, port));
+  core.followed.add(
+    'pods of migrations',
+    (world) => migratingPorts(world).filter(({ sandbox }) => sandbox.ifname === mainInterface),
+    (ports) => void pods.want(ports),
+  );
+  return { stop: () => pods.want([]) };
+}

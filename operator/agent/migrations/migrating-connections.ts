@@ -1,0 +1,101 @@
+/**
+ * Copies the conntrack entries of a migrating virtual machine to its new node (docs/decisions/live-migration.md). Without them, that node would
+ * choose other endpoints for the machine's connections to Services, and policies would take replies for new connections.
+ */
+import {
+  type ConntrackEntry,
+  directionsOf,
+  missingConnections,
+  readEntries,
+  type TrackedConnection,
+} from '../../../src/kernel/conntrack/entries.ts';
+import { insertion } from '../../../src/kernel/conntrack/insertion.ts';
+import { readTransfer, sendThrough, transferFrames } from '../../../src/kernel/conntrack/transfer.ts';
+import { integrationBridge } from '../../../src/model/port-names.ts';
+import { formatAddress } from '../../../src/net/address.ts';
+import { datapathOf } from '../../../src/node/host/datapath.ts';
+import { type MigratingPort, migratingPorts } from '../../../src/node/pods/migrating-ports.ts';
+import { exchange } from '../host/bridge-socket.ts';
+import { askProgram } from '../host/control-socket.ts';
+import { atLeast, Poller } from '../host/poller.ts';
+import type { Core, Task } from '../task.ts';
+import { Workers } from '../workers.ts';
+import { PeerChannel, TIMEOUT_MS } from './peer-channel.ts';
+import { warnOnce } from './warn-once.ts';
+
+/** The shortest pause between two rounds. */
+const PAUSE_MS = 300;
+const MAX_CONNECTIONS = 10_000;
+/** Messages for one request. Open vSwitch queues 100 packets for the receiving agent. */
+const BATCH = 50;
+
+/** The task. */
+export function migratingConnections(core: Core): Task {
+  if (!core.options.resumesConnections) return {};
+  const copiers = new Workers((port: MigratingPort) => new ConnectionCopier(core, port));
+  core.followed.add('migrating ports', migratingPorts, (ports) => void copiers.want(ports));
+  return { stop: () => copiers.want([]) };
+}
+
+/** One end of the transfer for one port. Every round sends all connections, so a lost frame or a restart costs only time. */
+class ConnectionCopier {
+  readonly #core: Core;
+  readonly #port: MigratingPort;
+  readonly #received = new Map<string, TrackedConnection>();
+  readonly #channel: PeerChannel;
+  readonly #stopping = new AbortController();
+  readonly #warn: (error: unknown) => void;
+
+  constructor(core: Core, port: MigratingPort) {
+    this.#core = core;
+    this.#port = port;
+    this.#channel = new PeerChannel(core, port.peer);
+    this.#warn = warnOnce(this.#stopping.signal, (error) =>
+      core.log.warn('cannot copy all connections of a migrating machine', { port: port.port, error }),
+    );
+    const copy = (): Promise<void> => (port.isSource ? this.#send() : this.#receive()).catch(this.#warn);
+    new Poller(atLeast(PAUSE_MS), copy).runUntil(this.#stopping.signal);
+  }
+
+  stop(): void {
+    this.#stopping.abort();
+    this.#channel.close();
+  }
+
+  async #send(): Promise<void> {
+    const tunnel = await this.#channel.tunnel();
+    const established = (await this.#entries()).filter(({ state }) => state === 'established');
+    if (established.length > MAX_CONNECTIONS) this.#warn(`the machine has more than ${MAX_CONNECTIONS}`);
+    const frames = transferFrames({ port: this.#port.port, connections: established.slice(0, MAX_CONNECTIONS) });
+    await this.#write(frames.map((frame) => sendThrough(tunnel, frame)));
+  }
+
+  async #receive(): Promise<void> {
+    await this.#channel.listen((frame) => this.#take(frame), this.#warn);
+    const wanted = [...this.#received.values()];
+    this.#received.clear();
+    if (wanted.length === 0) return;
+    const { zone, addresses } = this.#port;
+    const missing = missingConnections(wanted, await this.#entries());
+    await this.#write(
+      missing.map((each) => insertion(each, zone, addresses.includes(formatAddress(each.connection.client.address)))),
+    );
+  }
+
+  #take(frame: Buffer): void {
+    const transfer = readTransfer(frame);
+    if (transfer?.port !== this.#port.port || this.#received.size >= MAX_CONNECTIONS) return;
+    for (const connection of transfer.connections) this.#received.set(directionsOf(connection)[0], connection);
+  }
+
+  async #entries(): Promise<readonly ConntrackEntry[]> {
+    const params = ['-m', datapathOf(this.#core.store.world), `zone=${this.#port.zone}`];
+    return readEntries(await askProgram('ovs-vswitchd', 'dpctl/dump-conntrack', TIMEOUT_MS, params));
+  }
+
+  /** Ends early after a stop, because the zone may soon belong to another port. */
+  async #write(messages: readonly Buffer[]): Promise<void> {
+    for (let at = 0; at < messages.length && !this.#stopping.signal.aborted; at += BATCH)
+      await exchange(integrationBridge, Buffer.concat(messages.slice(at, at + BATCH)), TIMEOUT_MS);
+  }
+}

@@ -1,0 +1,29 @@
+/** Reads the DNS answers that pods get, for policies with domain names. */
+import type { NodeNames } from '../../../src/api/index.ts';
+import { local } from '../../../src/node/facts.ts';
+import { namesOnNode } from '../../../src/node/names/names-on-node.ts';
+import type { Core, Task } from '../task.ts';
+import { DomainNames } from './domain-names.ts';
+
+/** The task. */
+export function domainNames({ node, client, store, facts, followed, database, kernel, log }: Core): Task {
+  const names = new DomainNames({
+    client,
+    node,
+    nodeUid: () => store.world.get('Node', node)?.meta.uid,
+    current: () => store.raw('NodeNames', node) as NodeNames | undefined,
+    revision: () => database.revision,
+    isLinked: (vpc) => kernel.routers.works(vpc),
+    onReading: (reading) => facts('NameReading')(local, reading ? { active: true } : undefined),
+    log,
+  });
+  followed.add(
+    'domain names',
+    (world) => world.derive(namesOnNode, node),
+    (wanted) => names.want(wanted),
+  );
+  database.client.replica.on('changes', (changes) => {
+    if (changes.some(({ table }) => table === 'Bridge')) names.changed();
+  });
+  return { storeChanged: () => names.changed(), stop: () => names.stop() };
+}

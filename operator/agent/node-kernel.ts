@@ -1,0 +1,173 @@
+/** Connects the kernel's reconciler with the store, and with the tasks around its interfaces: port repair, router checks, the kubelet's group. */
+import type { KernelObject } from '../../src/kernel/objects.ts';
+import type { Log } from '../../src/log.ts';
+import { type AgentInputs, local } from '../../src/node/facts.ts';
+import { copyDevices } from '../../src/node/join-network/kernel.ts';
+import { nodeAttachments } from '../../src/node/join-network/node-attachments.ts';
+import { routerChecks } from '../../src/node/join-network/router-checks.ts';
+import { kernelFeatures, kernelOfFeature, type OwnedObjects, wantedKernel } from '../../src/node/kernel-features.ts';
+import { gatewayLinks, nodeLinks, serviceLinks } from '../../src/node/node-links/node-links.ts';
+import { probedLinks } from '../../src/node/node-links/probe-steering.ts';
+import type { Line } from '../../src/reconcile/line.ts';
+import type { Store, World } from '../../src/store/store.ts';
+import type { FactsOf, Followed } from './followed.ts';
+import { RouterChecks } from './join-network/router-checks.ts';
+import { PortRepair } from './kernel/port-repair.ts';
+import { KernelReconciler } from './kernel/reconciler.ts';
+import type { LocalDatabase } from './local-database.ts';
+import { KubeletWatch } from './node-links/kubelet-watch.ts';
+
+/** How a {@link NodeKernel} is set up. */
+export type NodeKernelOptions = {
+  readonly node: string;
+  readonly store: Store<AgentInputs>;
+  readonly line: Line<AgentInputs>;
+  readonly followed: Followed;
+  readonly database: LocalDatabase;
+  readonly facts: FactsOf;
+  /** Ends all waiting. */
+  readonly signal: AbortSignal;
+  readonly log: Log;
+};
+
+/** The kernel of the agent's node. */
+export class NodeKernel {
+  readonly reconciler: KernelReconciler;
+  readonly routers: RouterChecks;
+  readonly #options: NodeKernelOptions;
+  readonly #ports: PortRepair;
+  readonly #kubelet: KubeletWatch;
+  readonly #listeners: ((object: KernelObject | undefined) => void)[] = [];
+  readonly #earlyListeners: ((object: KernelObject) => void)[] = [];
+
+  constructor(options: NodeKernelOptions) {
+    this.#options = options;
+    const { node, store, database, facts, log } = options;
+    const ports = new PortRepair({ rowOf: (device) => database.interfaceRow(device), onFacts: facts('Device'), log });
+    this.#ports = ports;
+    database.client.replica.on('changes', (changes) => {
+      for (const { table, row } of changes) if (table === 'Interface') ports.changed(row.name);
+    });
+    this.reconciler = new KernelReconciler({
+      onFacts: facts('Kernel'),
+      onChanging: (object) => {
+        if (object.kind === 'Veth') ports.replace(object.peer);
+        for (const listener of this.#earlyListeners) listener(object);
+      },
+      onChanged: (object) => {
+        for (const listener of this.#listeners) listener(object);
+      },
+      log,
+    });
+    this.routers = new RouterChecks({ onFacts: facts('Router'), onSilentLink: (port) => ports.replace(port), log });
+    this.#kubelet = new KubeletWatch({
+      nodeObject: () => store.raw('Node', node),
+      onFacts: (kubelet) => facts('Kubelet')(local, kubelet),
+    });
+    this.#follow();
+  }
+
+  /** Calls a function before an object of the kernel is created or changed. */
+  onChanging(listener: (object: KernelObject) => void): void {
+    this.#earlyListeners.push(listener);
+  }
+
+  /** Calls a function after each change of the kernel, with its object unless it removed a leftover. */
+  onChanged(listener: (object: KernelObject | undefined) => void): void {
+    this.#listeners.push(listener);
+  }
+
+  /** Resolves when the reconciler has applied all facts that were put into the store so far, with the problem of an owner. @throws when the agent stops */
+  async settled(owner: string): Promise<string | undefined> {
+    // The features are passed on at the end of the drain that runs this.
+    const drained = new Promise<void>((resolve) => this.#options.line.submit(resolve));
+    return (await this.#unlessStopped(drained.then(() => this.reconciler.settled([owner]))))[0];
+  }
+
+  /** Compares the objects of some owners with the kernel now, and resolves with their problems. @throws when the agent stops */
+  check(owners: readonly string[]): Promise<readonly string[]> {
+    return this.#unlessStopped(this.reconciler.settled(owners, true));
+  }
+
+  #unlessStopped<T>(waiting: Promise<T>): Promise<T> {
+    const { signal } = this.#options;
+    return new Promise((resolve, reject) => {
+      const onAbort = () => reject(signal.reason);
+      if (signal.aborted) onAbort();
+      signal.addEventListener('abort', onAbort);
+      void waiting.then(resolve).then(() => signal.removeEventListener('abort', onAbort));
+    });
+  }
+
+  /** Passes on what the store wants. A feature that becomes unknown keeps its last objects. */
+  #follow(): void {
+    const { node, followed } = this.#options;
+    const known = new Map<string, OwnedObjects>();
+    for (const { name, isLocal } of kernelFeatures) {
+      followed.add(
+        `kernel of ${name}`,
+        (world) => world.derive(kernelOfFeature, node, name),
+        (objects) => this.reconciler.want(wantedKernel(known.set(name, objects))),
+        isLocal,
+      );
+    }
+    const port = (world: World<AgentInputs>, feature: string, device: string) => ({
+      device,
+      isDoubted: world.get('Kernel', `${feature}/${device}`)?.problem !== undefined,
+    });
+    followed.add(
+      'ports of attachments',
+      (world) => world.derive(nodeAttachments, node)?.map((each) => port(world, 'attachments', each.interface)),
+      (ports) => this.#ports.want('attachment', ports),
+    );
+    followed.add(
+      'ports of mirrors',
+      (world) => copyDevices(world).map(({ device }) => port(world, 'mirrors', device)),
+      (ports) => this.#ports.want('mirror', ports),
+    );
+    followed.add(
+      'ports of node links',
+      (world) =>
+        [
+          ...world.derive(nodeLinks, node),
+          ...world.derive(serviceLinks, node),
+          ...world.derive(gatewayLinks, node),
+        ].map(({ devices }) => ({
+          device: devices.port,
+          isDoubted: false,
+        })),
+      (ports) => this.#ports.want('link', ports),
+    );
+    followed.add(
+      'routers',
+      (world) => routerChecks(world, node),
+      (checks) => this.routers.want(checks),
+    );
+    followed.add(
+      'kubelet',
+      (world) => probedLinks(world, node).length > 0,
+      (isNeeded) => this.#kubelet.want(isNeeded),
+    );
+  }
+
+  /** Begins to look for damage. */
+  start(): void {
+    this.reconciler.start();
+  }
+
+  /** Takes a line of the node's `ip monitor`. */
+  linkChanged(line: string): void {
+    this.reconciler.receive(line);
+  }
+
+  /** Takes over the ports from before a restart. Must be called before the line runs. */
+  recall(): void {
+    const { database } = this.#options;
+    this.#ports.recall(database.interfacesOf('NodeNetwork'), database.interfacesOf('Vpc'));
+  }
+
+  /** Resolves when nothing is under way any more. The kernel stays as it is. */
+  async stop(): Promise<void> {
+    await Promise.all([this.reconciler, this.routers, this.#ports, this.#kubelet].map((task) => task.stop()));
+  }
+}

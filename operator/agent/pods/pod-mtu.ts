@@ -1,0 +1,31 @@
+/** Gives running pods the new MTU of their Subnet. It does so once for each change, so an MTU that a pod sets itself stays until then. */
+import { outdatedMtus } from '../../../src/node/pods/outdated-mtu.ts';
+import { Retrigger, settleEach } from '../host/retrigger.ts';
+import type { Core, Task } from '../task.ts';
+import { setPodMtu } from './pod-link.ts';
+
+/** How long Open vSwitch's database may take to store the new value. */
+const STORE_MS = 10_000;
+
+/** The task. */
+export function podMtu({ store, followed, ports, log }: Core): Task {
+  const due = new Retrigger(
+    () =>
+      settleEach(store.world.derive(outdatedMtus, ''), async ({ sandbox, wanted, canFollow }) => {
+        if (!canFollow) return;
+        await setPodMtu(sandbox, wanted);
+        // The pod may have ended meanwhile.
+        const current = ports.get(sandbox);
+        if (!current) return;
+        await ports.put({ ...current, mtu: wanted }, AbortSignal.timeout(STORE_MS));
+        log.info('changed the MTU of a pod', { pod: sandbox.pod, mtu: wanted });
+      }),
+    { onError: (error) => log.warn('cannot change the MTU of a pod; retrying', { error }) },
+  );
+  followed.add(
+    'outdated MTUs',
+    (world) => world.derive(outdatedMtus, ''),
+    (outdated) => outdated.length > 0 && due.raise(),
+  );
+  return { stop: () => due.stop() };
+}

@@ -1,0 +1,48 @@
+/** Reads the meters of Gateways and floating addresses. A node that has no such rate asks nothing. */
+
+import { addressRequest, meterOfFlows } from '../../../src/kernel/flow-statistics.ts';
+import { integrationBridge } from '../../../src/model/port-names.ts';
+import { outsideRatePriorities } from '../../../src/net/rate.ts';
+import { type RatedObject, ratedOnNode } from '../../../src/node/gateways/gateways-on-node.ts';
+import { metersRequest } from '../../../src/openflow/messages.ts';
+import { meterBytes } from '../../../src/openflow/replies.ts';
+import { exchange } from '../host/bridge-socket.ts';
+import { CommandError } from '../host/command.ts';
+import { Poller } from '../host/poller.ts';
+import type { Core, Task } from '../task.ts';
+import { type OutsideBytes, outsideByteMetrics } from './byte-metrics.ts';
+
+/** Milliseconds between two readings. */
+const READ_MS = 10_000;
+
+async function readBytes(rated: readonly RatedObject[]): Promise<readonly OutsideBytes[]> {
+  if (rated.length === 0) return [];
+  const ask = (request: Buffer) => exchange(integrationBridge, request, READ_MS);
+  const meters = meterBytes(await ask(metersRequest()));
+  const all: OutsideBytes[] = [];
+  for (const { kind, key, address } of rated)
+    for (const direction of ['ingress', 'egress'] as const) {
+      const id = meterOfFlows(
+        await ask(addressRequest(address, direction === 'ingress' ? 'Dst' : 'Src')),
+        outsideRatePriorities[kind],
+      );
+      const bytes = id === undefined ? undefined : meters.get(id);
+      if (bytes) all.push({ object: `${kind}/${key}`, direction, ...bytes });
+    }
+  return all;
+}
+
+/** The task. */
+export function outsideBytes({ options: { registry, onBug }, node, store, log }: Core): Task {
+  if (!registry) return {};
+  const observeOutsideBytes = outsideByteMetrics(registry);
+  const poller = new Poller(READ_MS, async () => {
+    try {
+      observeOutsideBytes(await readBytes(store.world.derive(ratedOnNode, node)));
+    } catch (error) {
+      if (!(error instanceof CommandError)) return onBug(error);
+      log.debug('cannot read the meters of Gateways and floating addresses', { error });
+    }
+  });
+  return { run: () => poller.start(), stop: () => poller.stop() };
+}

@@ -1,0 +1,29 @@
+/** Answers the health checks of load balancers: that of the node's Service proxy, and those of single Services. */
+
+import { roleHas, roleIn } from '../../../src/model/role.ts';
+import { healthCheckRelief } from '../../../src/node/health/relief.ts';
+import { tablesProblem } from '../../../src/node/kernel-features.ts';
+import { nodeServices } from '../../../src/node/services/node-services.ts';
+import type { Core, Task } from '../task.ts';
+import { HealthChecks } from './health-checks.ts';
+import { isEligible, ProxyHealth } from './proxy-health.ts';
+
+/** The task. */
+export function services({ options, node, store, followed, log }: Core): Task {
+  // The health ports belong to the other Service proxy.
+  if (!roleHas(roleIn(options), 'serviceProxy')) return {};
+  const isRelieved = (policy: 'Cluster' | 'Local'): boolean =>
+    store.world.derive(healthCheckRelief, node, policy).state === 'found';
+  const checks = new HealthChecks(log, () => !isRelieved('Local'));
+  const proxy = new ProxyHealth({
+    healthy: () => store.world.get('Kernel', 'services') !== undefined && tablesProblem(store.world) === undefined,
+    eligible: () => isEligible(store.raw('Node', node)) && !isRelieved('Cluster'),
+    log,
+  });
+  followed.add(
+    'Services',
+    (world) => world.derive(nodeServices, node),
+    (all) => checks.want(all.healthChecks),
+  );
+  return { start: () => proxy.start(), stop: () => Promise.all([proxy.stop(), checks.stop()]) };
+}

@@ -1,0 +1,30 @@
+/** What limits and marks an IP's port. It is written with the port in one transaction, so that no packet of a pod is ever sent without it. */
+
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import { podSwitchOf } from '../../northbound/pod-switch.ts';
+import { limitedPortsOf, limitRows, peerSetRows, quoted, slotGroupOf } from '../../northbound/qos/limit-rows.ts';
+import { type Northbound, uuidOf } from '../../northbound/rows.ts';
+import { nothing, type Output } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import { portOf } from '../../topology/addressing/ip.ts';
+import { ceilingProfile, isLimiting, portLimits, profileLimits } from '../../topology/qos/qos.ts';
+import { slotOf, usesSlots } from '../../topology/qos/slots.ts';
+
+/** A place in a slot of the Subnet, or `QoS` rows for this port alone. */
+export function limitOutput(context: Northbound, world: World<Inputs>, key: string, ip: IPFacts): Output {
+  const limits = portLimits(world, key);
+  if (!isLimiting(limits)) return nothing;
+  const { subnet } = ip.spec;
+  if (!usesSlots(world, ip)) {
+    const place = { owner: `IP/${key}`, ports: quoted(portOf(ip)), parent: podSwitchOf(context, world, subnet) };
+    const sets = peerSetRows(context, world, place.owner, subnet, [limits]);
+    return { rows: [...limitRows(context, limits, place), ...sets], contributions: [] };
+  }
+  const slot = slotOf(world, key);
+  // The port of a pod that is gone is disabled.
+  if (!slot) return nothing;
+  const hasCeiling = isLimiting(profileLimits(world, subnet, ceilingProfile));
+  const groups = [slotGroupOf(context, subnet, slot), ...(hasCeiling ? [limitedPortsOf(context, subnet)] : [])];
+  const element = uuidOf(context, 'Logical_Switch_Port', `IP/${key}`);
+  return { rows: [], contributions: groups.map((row) => ({ table: 'Port_Group', row, column: 'ports', element })) };
+}

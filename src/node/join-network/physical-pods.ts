@@ -1,0 +1,49 @@
+/**
+ * Pods on physical networks that a node reaches through their Vpc: its own, which it probes, and endpoints of Services. To
+ * all other hosts on these networks it has the way that it had before.
+ */
+
+import { isPhysical } from '../../model/addressing/physical.ts';
+import { nodesOfIP } from '../../model/addressing/pod-ip.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { claimedAddresses, ipsOfSubnet, subnetsOfVpc } from '../../model/indexes.ts';
+import { compare } from '../../model/precedence.ts';
+import { bitsOf, formatAddress, parseAddress } from '../../net/address.ts';
+import { contains, parseCidrs } from '../../net/cidr.ts';
+import type { Derivation } from '../../store/store.ts';
+import { nodeAddresses } from '../../topology/join-network/node-addresses.ts';
+
+/** Their addresses as networks of one, in text. Sorted. */
+export const physicalPodsFor: Derivation<Inputs, readonly string[], [node: string, vpc: string]> = {
+  name: 'physicalPodsFor',
+  compute(world, node, vpc) {
+    const subnets = world.list(subnetsOfVpc, vpc).filter((name) => isPhysical(world.get('Subnet', name)));
+    if (subnets.length === 0) return [];
+    const own = subnets
+      .flatMap((name) => world.list(ipsOfSubnet, name))
+      .flatMap((key) => world.get('IP', key) ?? [])
+      .filter((ip) => nodesOfIP(world, ip).includes(node))
+      .flatMap(claimedAddresses);
+    const ranges = subnets.flatMap((name) => parseCidrs(world.get('Subnet', name)!.spec.cidrs));
+    const endpoints = world
+      .all('EndpointSlice')
+      .flatMap((slice) => world.derive(podsOfSlice, slice))
+      .filter((text) => ranges.some((range) => contains(range, parseAddress(text)!)));
+    return [...new Set([...own, ...endpoints])]
+      .sort(compare)
+      .map((text) => `${text}/${bitsOf(parseAddress(text)!.family)}`);
+  },
+};
+
+/** The addresses of pods in an EndpointSlice, without those in the network of their node. Canonical. */
+const podsOfSlice: Derivation<Inputs, readonly string[]> = {
+  name: 'podsOfSlice',
+  compute(world, slice) {
+    const nodes = new Set(world.derive(nodeAddresses, ''));
+    return (world.get('EndpointSlice', slice)?.endpoints ?? [])
+      .filter(({ pod }) => pod !== undefined)
+      .flatMap(({ address }) => parseAddress(address) ?? [])
+      .map(formatAddress)
+      .filter((address) => !nodes.has(address));
+  },
+};

@@ -1,0 +1,108 @@
+/** Which nodes an agent probes through the overlay, and what it concludes from the answers. */
+import { type Condition, findCondition, type NodeNetwork } from '../../api/index.ts';
+import { hasTrait } from '../../api/reason-lookup.ts';
+import { nameHash } from '../../model/name-hash.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
+import { compare } from '../../model/precedence.ts';
+import { bothFamilies, familyOf } from '../../net/address.ts';
+import type { World } from '../../store/store.ts';
+import { type AgentInputs, local, type TunnelFacts } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
+import type { NodeAttachment } from './node-attachments.ts';
+
+/** A UDP port on which nothing listens, so the other node's kernel answers "port unreachable". Its agent need not run. */
+export const probePort = 9467;
+
+/** Rounds without an answer after which a node counts as unreachable. At the usual interval, Kubernetes notices a dead node sooner. */
+export const roundsToFail = 6;
+
+/** Bytes of the IP and UDP headers. */
+const headers = { ipv4: 28, ipv6: 48 } as const;
+
+/** The nodes that take part: this one, and those that are ready. */
+export const ringMembers = (world: World<AgentInputs>, node: string): readonly string[] =>
+  world.derive(ownNodes, '').filter((name) => name === node || world.get('Node', name)?.ready);
+
+/**
+ * The two nodes before and the two behind this one in a ring of the members. So each pair probes in both directions. The order is that of
+ * hashes, because nodes with similar names tend to share a rack.
+ */
+export function probedNodes(members: readonly string[], node: string): readonly string[] {
+  const ring = members
+    .map((name) => ({ name, hash: nameHash(name) }))
+    .sort((a, b) => compare(a.hash, b.hash))
+    .map(({ name }) => name);
+  const own = ring.indexOf(node);
+  if (own < 0) return [];
+  const near = [-2, -1, 1, 2].map((step) => ring.at((own + step) % ring.length)!);
+  return [...new Set(near)].filter((name) => name !== node).sort();
+}
+
+/** Whether a node's tunnels should work, by its condition Ready. One that starts, or whose Open vSwitch is down, says so itself. */
+export const hasTunnels = (ready: { readonly status: string; readonly reason: string } | undefined): boolean =>
+  ready !== undefined && (ready.status === 'True' || hasTrait(ready.reason, 'hasTunnels'));
+
+/** Where probes go. */
+export interface ProbeTarget {
+  /** The other node's address in a join network. */
+  readonly address: string;
+  /** The largest packet that both nodes take, and what remains of it for data, in bytes. */
+  readonly mtu: number;
+  readonly payload: number;
+}
+
+/** The target on another node; `undefined` if it can't be expected to answer. */
+export function probeTarget(own: readonly NodeAttachment[], { status }: NodeNetwork): ProbeTarget | undefined {
+  if (!hasTunnels(findCondition(status?.conditions, 'Ready'))) return undefined;
+  for (const { vpc, gateways, mtu: ownMtu } of own) {
+    const addresses = status?.attachments?.find((each) => each.vpc === vpc)?.addresses ?? [];
+    // IPv4 first: a node may lack IPv6 although it has an address.
+    for (const family of bothFamilies) {
+      const address = addresses.find((each) => familyOf(each) === family);
+      if (address === undefined || !gateways.some((each) => familyOf(each) === family)) continue;
+      const mtu = Math.min(ownMtu, status?.tunnel?.mtu ?? ownMtu);
+      return { address, mtu, payload: Math.max(0, mtu - headers[family]) };
+    }
+  }
+  return undefined;
+}
+
+/** What the probes of one node have shown. */
+export interface ProbeResult {
+  readonly node: string;
+  /** `large`: it answers small packets only. */
+  readonly loses: 'nothing' | 'large' | 'all';
+  readonly mtu: number;
+}
+
+/** The finding, if any node does not answer. @param ports the UDP ports between the nodes, as a text */
+export function tunnelFacts(results: readonly ProbeResult[], ports: string): TunnelFacts | undefined {
+  const losing = (what: ProbeResult['loses']) => results.filter(({ loses }) => loses === what);
+  const [silent, narrow] = [losing('all'), losing('large')];
+  if (silent.length + narrow.length === 0) return undefined;
+  const names = (all: readonly ProbeResult[]): string =>
+    `${all.length === 1 ? 'node' : 'nodes'} ${all.map(({ node }) => node).join(', ')}`;
+  const sentences = [
+    'Probes through the tunnels fail.',
+    silent.length > 0 &&
+      `No answer comes from ${names(silent)}: open UDP ${ports} between the nodes, also in firewalls outside of them.`,
+    narrow.length > 0 &&
+      `Small packets reach ${names(narrow)}, and those of ${Math.min(...narrow.map(({ mtu }) => mtu))} bytes do not: raise the MTU of the network between the nodes, or lower spec.mtu of the NetworkConfig.`,
+  ];
+  return { isAlone: losing('nothing').length === 0, message: sentences.filter(Boolean).join(' ') };
+}
+
+/** What an earlier agent has found. It stands until this one knows better, so a restart does not change the condition. */
+export function earlierTunnelFacts(conditions: readonly Condition[] | undefined): TunnelFacts | undefined {
+  const { reason, message = '' } = findCondition(conditions, 'Ready') ?? {};
+  if (reason !== 'TunnelsBroken' && reason !== 'SomeTunnelsBroken') return undefined;
+  return { isAlone: reason === 'TunnelsBroken', message };
+}
+
+/** The node stays Ready while some of the probed nodes answer. */
+export const tunnelProbesHealth: NodeFeature = {
+  *findings(world) {
+    const found = world.get('Tunnels', local);
+    if (found) yield { reason: found.isAlone ? 'TunnelsBroken' : 'SomeTunnelsBroken', message: found.message };
+  },
+};

@@ -1,0 +1,156 @@
+/** Limits and marks as `QoS` rows in the switch of a Subnet. OVN gives each row one bucket on a node. */
+
+import type { Inputs } from '../../model/facts.ts';
+import type { Family } from '../../net/address.ts';
+import { bothFamilies } from '../../net/address.ts';
+import { type Cidr, formatCidr } from '../../net/cidr.ts';
+import type { PortSpan, Traffic } from '../../net/traffic.ts';
+import type { Uuid } from '../../ovsdb/index.ts';
+import type { Owner, Row } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import type { LimitRow } from '../../topology/qos/first-match.ts';
+import type { Direction, PortLimits } from '../../topology/qos/qos.ts';
+import { peerAddresses } from '../../topology/qos/service-peers.ts';
+import type { Slot } from '../../topology/qos/slots.ts';
+import { groupName, ipOf, type Northbound, row, uuidOf } from '../rows.ts';
+
+/** `QoS.priority` of the first row of a list; the larger number wins. */
+const FIRST_PRIORITY = 20_000;
+
+/** How OVN sees the directions of a pod: which end of the packet's way the row is at, its port, and the field with the peer's address. */
+const sides = {
+  Ingress: { direction: 'to-lport', port: 'outport', peer: 'src' },
+  Egress: { direction: 'from-lport', port: 'inport', peer: 'dst' },
+} as const satisfies Record<Direction, unknown>;
+
+/** Tells a slot from the others of its Subnet. */
+export const slotKey = ({ profile, number }: Slot): string => `${profile}#${number}`;
+
+/** The ports that use a slot: at most one on each node. */
+export const slotGroupOf = (context: Northbound, subnet: string, slot: Slot): Uuid =>
+  uuidOf(context, 'Port_Group', `SubnetLimits/${subnet}`, slotKey(slot));
+
+/** The ports in all slots of a Subnet that has a ceiling. */
+export const limitedPortsOf = (context: Northbound, subnet: string): Uuid =>
+  uuidOf(context, 'Port_Group', `SubnetLimits/${subnet}`, 'all');
+
+/** Whose rows they are, and what they are about. */
+export interface LimitPlace {
+  readonly owner: Owner;
+  /** For an owner with several lists. */
+  readonly key?: string;
+  /** A port or a group, as a match names it. */
+  readonly ports: string;
+  /** The switch. */
+  readonly parent: Uuid;
+  readonly priority?: number;
+}
+
+/** The rows of both directions. */
+export function limitRows(context: Northbound, limits: PortLimits, place: LimitPlace): readonly Row[] {
+  const { owner, key, ports, parent, priority = FIRST_PRIORITY } = place;
+  return (['Ingress', 'Egress'] as const).flatMap((direction) =>
+    limits[direction].map((limit, index) =>
+      row(
+        context,
+        'QoS',
+        owner,
+        `${key === undefined ? '' : `${key}/`}${direction}/${limit.id}`,
+        {
+          direction: sides[direction].direction,
+          priority: priority - index,
+          match: matchOf(ports, direction, limit.traffic, setNames(context, owner)),
+          action: new Map(limit.dscp === undefined ? [] : [['dscp', limit.dscp]]),
+          bandwidth: bandwidthOf(limit),
+        },
+        parent,
+      ),
+    ),
+  );
+}
+
+/** `QoS.bandwidth` of a limit. */
+export function bandwidthOf({ bucket }: Pick<LimitRow, 'bucket'>): ReadonlyMap<string, number> {
+  return new Map(
+    bucket
+      ? [
+          ['rate', bucket.rate],
+          ['burst', bucket.burst],
+        ]
+      : [],
+  );
+}
+
+/** The match of a row. ARP is left alone: a pod that sends too much must still be found. */
+function matchOf(ports: string, direction: Direction, traffic: readonly Traffic[], setOf: SetName): string {
+  const classes = traffic.map((each) => classMatch(each, sides[direction].peer, setOf));
+  const some = classes.length === 1 ? classes[0]! : `(${classes.map((each) => `(${each})`).join(' || ')})`;
+  return `${sides[direction].port} == ${ports} && ${some}`;
+}
+
+/** `ip`, or what the packet's peer and destination port must be. */
+function classMatch({ peers, ports }: Traffic, field: 'src' | 'dst', setOf: SetName): string {
+  const families = bothFamilies.flatMap((family) => familyMatch(peers ?? [], family, field, setOf));
+  const parts = [
+    ...(peers ? [anyOf(families)] : []),
+    ...(ports ? [anyOf(ports.map(portMatch))] : []),
+    ...(peers || ports ? [] : ['ip']),
+  ];
+  return parts.join(' && ');
+}
+
+function familyMatch(peers: readonly Cidr[], family: Family, field: 'src' | 'dst', setOf: SetName): readonly string[] {
+  const key = peerSetKey(peers, family);
+  if (key !== undefined) return [`${ipOf(family)}.${field} == $${setOf(key)}`];
+  return peers.some((cidr) => cidr.family === family) ? [ipOf(family)] : [];
+}
+
+/** The key of the `Address_Set` for the peers of one family; `undefined` if these are all addresses or none. */
+function peerSetKey(peers: readonly Cidr[], family: Family): string | undefined {
+  const own = peers.filter((cidr) => cidr.family === family);
+  return own.length === 0 || own.some(({ prefix }) => prefix === 0) ? undefined : own.map(formatCidr).sort().join(' ');
+}
+
+type SetName = (key: string) => string;
+
+const setNames =
+  (context: Northbound, owner: Owner): SetName =>
+  (key) =>
+    groupName(uuidOf(context, 'Address_Set', owner, `limits/${key}`));
+
+/** The address sets that an owner's {@link limitRows} refer to. A new Service changes only these, because a changed `QoS` row makes ovn-northd compute everything. */
+export function peerSetRows(
+  context: Northbound,
+  world: World<Inputs>,
+  owner: Owner,
+  subnet: string,
+  lists: readonly PortLimits[],
+): readonly Row[] {
+  const keys = lists
+    .flatMap(({ Ingress, Egress }) => [...Ingress, ...Egress])
+    .flatMap(({ traffic }) => traffic)
+    .flatMap(({ peers = [] }) => bothFamilies.flatMap((family) => peerSetKey(peers, family) ?? []));
+  return [...new Set(keys)].map((key) =>
+    row(context, 'Address_Set', owner, `limits/${key}`, {
+      name: setNames(context, owner)(key),
+      addresses: new Set(world.derive(peerAddresses, world.get('Subnet', subnet)?.spec.vpc ?? '', key)),
+    }),
+  );
+}
+
+/** `tcp`, `tcp.dst == 80` or `(tcp.dst >= 80 && tcp.dst <= 90)`. */
+function portMatch({ protocol, first, last }: PortSpan): string {
+  const name = protocol.toLowerCase();
+  if (first === 0 && last === 65535) return name;
+  return first === last ? `${name}.dst == ${first}` : `(${name}.dst >= ${first} && ${name}.dst <= ${last})`;
+}
+
+function anyOf(matches: readonly string[]): string {
+  return matches.length === 1 ? matches[0]! : `(${matches.join(' || ')})`;
+}
+
+/** A port's name in a match. Kubernetes names need no escape; one that did would be no name of ours. */
+export function quoted(name: string): string {
+  if (!/^[a-zA-Z0-9._/-]+$/.test(name)) throw new Error(`the port name ${JSON.stringify(name)} can't stand in a match`);
+  return `"${name}"`;
+}

@@ -1,0 +1,73 @@
+/**
+ * The rates of Gateways and floating addresses, as `QoS` rows in the switch of their External Subnet. One row of each pipeline applies to a packet.
+ * So the two kinds use opposite pipelines, and a packet of a floating address counts for its Gateway too.
+ */
+
+import type { OutsideQoS } from '../../api/generated/types.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { parseAddress } from '../../net/address.ts';
+import { macOf } from '../../net/mac.ts';
+import { outsideRatePriorities } from '../../net/rate.ts';
+import type { Row } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import type { Translated } from '../../topology/gateways/floating-addresses.ts';
+import type { GatewayWay } from '../../topology/gateways/gateways.ts';
+import { bucketOf, packetOf } from '../../topology/qos/qos.ts';
+import { gatewaySwitchPortName } from '../names.ts';
+import type { Columns, Northbound } from '../rows.ts';
+import { ipOf, row, switchOf } from '../rows.ts';
+import { bandwidthOf, quoted } from './limit-rows.ts';
+
+/** Where the row of one direction applies. */
+type Side = Pick<Columns<'QoS'>, 'direction' | 'match' | 'priority'>;
+
+/** The sides of all traffic of a Gateway. Agents know its MAC, and not the number of its port. */
+export function gatewaySides({ name, addresses }: GatewayWay): Record<keyof OutsideQoS, Side> {
+  const port = quoted(gatewaySwitchPortName(name));
+  const mac = macOf(parseAddress(addresses[0]!)!);
+  const priority = outsideRatePriorities.Gateway;
+  return {
+    ingress: { direction: 'to-lport', priority, match: `outport == ${port} && eth.dst == ${mac} && ip` },
+    egress: { direction: 'from-lport', priority, match: `inport == ${port} && eth.src == ${mac} && ip` },
+  };
+}
+
+/** The sides of the traffic of a floating address, in all its families together. */
+export function floatingSides(translations: readonly Translated[]): Record<keyof OutsideQoS, Side> {
+  const side = (direction: string, field: string): Side => ({
+    direction,
+    priority: outsideRatePriorities.IP,
+    match: translations.map(({ family, outside }) => `${ipOf(family)}.${field} == ${outside}`).join(' || '),
+  });
+  return { ingress: side('from-lport', 'dst'), egress: side('to-lport', 'src') };
+}
+
+/** Whose rates they are, and where they apply. */
+interface Rates {
+  readonly owner: string;
+  readonly subnet: string;
+  readonly qos: OutsideQoS | undefined;
+  readonly sides: Record<keyof OutsideQoS, Side>;
+}
+
+/** The rows of the directions that have a rate. */
+export const rateRows = (
+  context: Northbound,
+  world: World<Inputs>,
+  { owner, subnet, qos, sides }: Rates,
+): readonly Row[] =>
+  (['ingress', 'egress'] as const).flatMap((key) => {
+    const bucket = qos?.[key] && bucketOf(key, qos[key], packetOf(world, subnet));
+    return bucket
+      ? [
+          row(
+            context,
+            'QoS',
+            owner,
+            key,
+            { ...sides[key], bandwidth: bandwidthOf({ bucket }) },
+            switchOf(context, subnet),
+          ),
+        ]
+      : [];
+  });

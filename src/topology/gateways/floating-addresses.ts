@@ -1,0 +1,227 @@
+/** Where a floating address leads, and which Gateway translates it. */
+
+import { isPhysical } from '../../model/addressing/physical.ts';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import {
+  floatingByTarget,
+  gatewaysOfSubnet,
+  gatewaysOfVpc,
+  ipsByTarget,
+  targetKey,
+  targetOf,
+} from '../../model/indexes.ts';
+import { nameHash } from '../../model/name-hash.ts';
+import { compare } from '../../model/precedence.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { type Address, type Family, formatAddress } from '../../net/address.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { addressesOf, ipPhase } from '../addressing/ip.ts';
+import { ipFinding, isSound } from '../addressing/ip-findings.ts';
+import { ipReferences } from '../addressing/ip-references.ts';
+import { virtualPorts } from '../addressing/virtual-ips.ts';
+import { guestPodAmong, podsOf } from '../addressing/virtual-machines.ts';
+import { subnetNetwork } from '../subnets/subnets.ts';
+import { type GatewayWay, gatewayWay } from './gateways.ts';
+
+/** The translation of one family. */
+export interface Translated {
+  readonly family: Family;
+  /** The floating address. */
+  readonly outside: string;
+  /** The interface's own address. */
+  readonly inside: string;
+}
+
+/** What a floating address does now. */
+export type FloatingWay =
+  /** It leads to an interface. */
+  | {
+      readonly state: 'leads';
+      /** The IP of the interface, by its key. */
+      readonly ip: string;
+      readonly vpc: string;
+      readonly gateway: GatewayWay;
+      readonly translations: readonly Translated[];
+      /** The interface and the Gateway have a family that the floating address lacks. */
+      readonly isPartial: boolean;
+    }
+  /** It has no target, or the target does not run or has no address that it could lead to. */
+  | { readonly state: 'reserved' }
+  /** Its namespace may not use its Subnet, or its target can't have a floating address, or has one already. */
+  | { readonly state: 'closed'; readonly finding: Finding }
+  /** Something is missing. What is in the database stays there. */
+  | { readonly state: 'unresolved'; readonly finding: Finding | undefined };
+
+/** What a floating address does, by the key of its IP. */
+export const floatingWay: Derivation<Inputs, FloatingWay> = {
+  name: 'floatingWay',
+  compute(world, key) {
+    const ip = world.get('IP', key);
+    const outside = ip && world.derive(subnetNetwork, ip.spec.subnet);
+    if (!ip?.spec.target || !outside) return { state: 'reserved' };
+    // What the admin forbids also ends an address whose rows would stay for another fault.
+    const refusal = world.derive(ipReferences, key);
+    if (refusal?.reason === 'RefNotPermitted') return { state: 'closed', finding: refusal };
+    const inner = interfaceOf(world, ip);
+    const facts = inner === undefined ? undefined : world.get('IP', inner);
+    const subnet = facts && world.get('Subnet', facts.spec.subnet);
+    if (subnet?.spec.egress.mode === 'None' && !isPhysical(subnet))
+      return { state: 'closed', finding: egressNone(ip, subnet.meta.name) };
+    const vpc = subnet?.spec.vpc;
+    const gateways = vpc !== undefined && subnet?.part ? world.list(gatewaysOfVpc, vpc) : [];
+    if (vpc !== undefined && gateways.length > 0 && gateways.every((name) => isWithdrawn(world, name)))
+      return { state: 'closed', finding: noGateway(ip, vpc) };
+    // Rows that stayed would lead to the previous target, and later to the next pod with that address.
+    const conflict = ipFinding(world, key);
+    if (conflict?.reason === 'TargetTaken') return { state: 'closed', finding: conflict };
+    // An address that is refused does not reach its target, and takes it out of no Egress.
+    if (!isSound(world, key)) return { state: 'unresolved', finding: undefined };
+    if (inner === undefined || !facts) {
+      const finding = machineWithoutIP(world, ip);
+      return finding ? { state: 'closed', finding } : { state: 'reserved' };
+    }
+    if (isUnmanaged(subnet)) return { state: 'closed', finding: unmanagedTarget(ip, facts.spec.subnet) };
+    const network = world.derive(subnetNetwork, facts.spec.subnet);
+    if (!network || vpc === undefined || !isSound(world, inner)) return { state: 'unresolved', finding: undefined };
+    if (isPhysical(subnet)) return { state: 'closed', finding: answersElsewhere(ip, facts.spec.subnet) };
+    const gateway = answeringGateway(world, ip.spec.subnet, [vpc], ip.gateway, key);
+    if (!gateway) return { state: 'unresolved', finding: noGateway(ip, vpc) };
+    const own = addressesOf(facts, network);
+    const translations = addressesOf(ip, outside).flatMap((address) => {
+      const inside = own.find(({ family }) => family === address.family);
+      return inside ? [{ family: address.family, outside: formatAddress(address), inside: formatAddress(inside) }] : [];
+    });
+    // An IPv4 address can't lead to an interface that has only an IPv6 address.
+    if (translations.length === 0) return { state: 'reserved' };
+    const shared = own.filter(({ family }) => gateway.transit.some((link) => link.family === family));
+    return { state: 'leads', ip: inner, vpc, gateway, translations, isPartial: translations.length < shared.length };
+  },
+};
+
+const hasGateways: Derivation<Inputs, boolean> = {
+  name: 'hasGateways',
+  compute: (world, vpc) => world.count(gatewaysOfVpc, vpc) > 0,
+};
+
+/** A floating address that leads to an interface, with the key of its IP. */
+export type LeadingIP = Extract<FloatingWay, { state: 'leads' }> & { readonly name: string };
+
+/** The floating addresses that lead to an interface, by the key of its IP. */
+export function floatingIPsOf(world: World<Inputs>, key: string): readonly LeadingIP[] {
+  const ip = world.get('IP', key);
+  const vpc = ip && world.get('Subnet', ip.spec.subnet)?.spec.vpc;
+  // Asked for every pod, and most Vpcs have none.
+  if (!ip || vpc === undefined || !world.derive(hasGateways, vpc)) return [];
+  const target = ip.spec.virtual ? targetKey('IP', ip.meta.namespace, ip.meta.name) : targetOf(ip);
+  return world.list(floatingByTarget, target).flatMap((name) => {
+    const way = world.derive(floatingWay, name);
+    return way.state === 'leads' && way.ip === key ? { ...way, name } : [];
+  });
+}
+
+/** The Gateway of these addresses. */
+export const floatingGateway = (world: World<Inputs>, key: string): string | undefined =>
+  floatingIPsOf(world, key)[0]?.gateway.name;
+
+/** The addresses of an interface to which no floating address leads. Egresses apply only to these. */
+export function withoutFloating(world: World<Inputs>, key: string): readonly Address[] {
+  const ip = world.get('IP', key);
+  const network = ip && world.derive(subnetNetwork, ip.spec.subnet);
+  const taken = floatingIPsOf(world, key).flatMap(({ translations }) => translations.map(({ family }) => family));
+  return network ? addressesOf(ip, network).filter(({ family }) => !taken.includes(family)) : [];
+}
+
+/** The IP of the interface that a floating address leads to, while its pod runs. That of a virtual machine always exists, as does a virtual IP. */
+function interfaceOf(world: World<Inputs>, ip: IPFacts): string | undefined {
+  if (ip.spec.target?.kind === 'IP') {
+    const key = `${ip.meta.namespace}/${ip.spec.target.name}`;
+    return world.derive(virtualPorts, key).length > 0 ? key : undefined;
+  }
+  const named = world.list(ipsByTarget, targetOf(ip));
+  return ip.spec.target?.kind === 'VirtualMachine'
+    ? (named.find((key) => world.get('IP', key)?.bound) ?? named.find((key) => isSound(world, key)) ?? named[0])
+    : named.find((key) => world.derive(ipPhase, key) === 'inUse');
+}
+
+/** A running machine has no IP of its own if its Subnet did not permit its namespace to keep addresses. */
+function machineWithoutIP(world: World<Inputs>, { meta: { namespace }, spec }: IPFacts): Finding | undefined {
+  if (spec.target?.kind !== 'VirtualMachine') return undefined;
+  const pod = guestPodAmong(podsOf(world, `${namespace}/${spec.target.name}`));
+  const own = pod && world.get('IP', ipOfPod(world, pod.meta, spec.interface) ?? '');
+  if (!own) return undefined;
+  return {
+    reason: 'RefNotPermitted',
+    refs: [`Subnet/${own.spec.subnet}`],
+    message: `The address of VirtualMachine ${spec.target.name} belongs to its pod, so no floating address can follow the machine. Ask the network admin to permit namespace ${namespace} in spec.allowedNamespaces of Subnet ${own.spec.subnet}, and then restart the machine.`,
+  };
+}
+
+/**
+ * The Gateway that answers for an address of an External Subnet: the present one, else one with the smallest priority.
+ * Among equals a hash decides, so the addresses are spread. A Gateway that is being deleted is left as soon as there is
+ * another.
+ *
+ * @param vpcs where the address leads
+ * @param present the Gateway that has answered until now
+ * @param key what the hash is about
+ */
+export function answeringGateway(
+  world: World<Inputs>,
+  subnet: string,
+  vpcs: readonly string[],
+  present: string | undefined,
+  key: string,
+): GatewayWay | undefined {
+  const all = world
+    .list(gatewaysOfSubnet, subnet)
+    .flatMap((name) => world.derive(gatewayWay, name) ?? [])
+    .filter(({ name, vpc }) => vpcs.includes(vpc) && !isWithdrawn(world, name));
+  const staying = all.filter(({ name }) => !world.get('Gateway', name)?.meta.deleting);
+  const candidates = staying.length > 0 ? staying : all;
+  const hash = ({ name }: GatewayWay) => nameHash(key, name);
+  return (
+    candidates.find(({ name }) => name === present) ??
+    [...candidates].sort((a, b) => a.priority - b.priority || compare(hash(a), hash(b)))[0]
+  );
+}
+
+/** Whether a Gateway is of a claim whose class no longer offers one. A team must not keep it by using it. */
+function isWithdrawn(world: World<Inputs>, name: string): boolean {
+  const part = world.get('Gateway', name)?.part;
+  const granted = part && world.get('VpcClaim', part.claim)?.granted;
+  const offer = granted && world.get('VpcClass', granted.class);
+  return offer !== undefined && offer.spec.gateway === undefined;
+}
+
+function answersElsewhere({ spec }: IPFacts, subnet: string): Finding {
+  return {
+    reason: 'AnswersElsewhere',
+    value: spec.target?.name,
+    message: `${spec.target?.kind} ${spec.target?.name} is on physical network ${subnet}, and answers through its router instead of a Gateway. Hosts outside reach it at its own address. Choose another target.`,
+  };
+}
+
+function unmanagedTarget({ spec }: IPFacts, subnet: string): Finding {
+  return {
+    reason: 'AnswersElsewhere',
+    message: `Interface ${spec.interface} of ${spec.target?.kind} ${spec.target?.name} is in Subnet ${subnet}, which is Unmanaged and has no Gateway. Choose another target.`,
+  };
+}
+
+function egressNone({ spec }: IPFacts, subnet: string): Finding {
+  return {
+    reason: 'EgressNone',
+    value: spec.target?.name,
+    message: `${spec.target?.kind} ${spec.target?.name} is in Subnet ${subnet}, which has egress.mode None and so admits no floating address. Choose another target, or ask the network admin for another mode.`,
+  };
+}
+
+function noGateway({ spec }: IPFacts, vpc: string): Finding {
+  return {
+    reason: 'NoGateway',
+    refs: [`Subnet/${spec.subnet}`, `Vpc/${vpc}`],
+    message: `${spec.target?.kind} ${spec.target?.name} is in Vpc ${vpc}, which has no accepted Gateway on Subnet ${spec.subnet}. Ask the network admin to create one.`,
+  };
+}

@@ -1,0 +1,236 @@
+/**
+ * The nodes that may carry a Gateway. Preferred nodes come first, then a rendezvous hash orders the others. So nothing
+ * has to be stored, and a node that joins or leaves moves only the Gateways that it carries. With `failback: Never` the
+ * nodes that have the Gateway go before them all. All of this orders only nodes that are equally fit.
+ */
+
+import { createHash } from 'node:crypto';
+import type { Inputs } from '../../model/facts.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
+import { gatewayExternalPortName } from '../../model/port-names.ts';
+import { compare } from '../../model/precedence.ts';
+import { isRouted, isRoutedGateway, isSubnetAnnounced } from '../../model/routed.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { countsAsReady, type Duty, fitnessOf, isAgentAway, isImpaired, lacksKeys, rankOf } from '../health/fitness.ts';
+import { reportedChassis } from '../host/chassis-names.ts';
+
+/** A node that carries a Gateway, or may take it over. */
+export interface GatewayNode {
+  readonly name: string;
+  /** Its `Chassis.name` (OVN_Southbound). */
+  readonly chassis: string;
+}
+
+/** The nodes of a Gateway. */
+export interface GatewayPlacement {
+  /** The nodes that can carry it. The first should do so. */
+  readonly chosen: readonly GatewayNode[];
+  /** Nodes with a lost agent that fill up the OVN group behind `chosen`. They may well work. */
+  readonly doubtful: readonly GatewayNode[];
+  /**
+   * Nodes that would be in `chosen` if their NIC had a link. They stay in the OVN group with the lowest priorities: OVN
+   * moves a Gateway in 0.1 s when a priority falls, but needs ten times as long for a node that returns to the group.
+   */
+  readonly linkless: readonly GatewayNode[];
+  /** Nodes that it selects and that can't carry it, those without a link included, and why. */
+  readonly down: readonly { readonly name: string; readonly reason: string }[];
+  /** Why `chosen` is empty; `UplinkMissing` when the nodes lack the ProviderNetwork only. */
+  readonly obstacle: 'NoEligibleNode' | 'UplinkMissing' | undefined;
+}
+
+/** What keeps one node from carrying Gateways of a ProviderNetwork. */
+interface Candidate {
+  readonly name: string;
+  readonly chassis: string;
+  readonly reason: string | undefined;
+  /** Whether the uplink is all that is missing. */
+  readonly uplinkMissing: boolean;
+  /** Whether the uplink is there, and a link is all that it lacks. */
+  readonly linkDown: boolean;
+}
+
+/** Stands for the ProviderNetwork of a Gateway with `external.nodeAddress`, which needs no uplink. */
+const NO_PROVIDER = '';
+
+/** All nodes as candidates for the Gateways of a ProviderNetwork. */
+const candidates: Derivation<Inputs, readonly Candidate[]> = {
+  name: 'gatewayCandidates',
+  compute: (world, provider) => world.derive(ownNodes, '').map((name) => candidate(world, name, provider)),
+};
+
+/** The placement of a Gateway. */
+export const gatewayPlacement: Derivation<Inputs, GatewayPlacement> = {
+  name: 'gatewayPlacement',
+  compute(world, name) {
+    const gateway = world.get('Gateway', name);
+    const provider = gateway?.spec.external.nodeAddress
+      ? NO_PROVIDER
+      : gateway && world.get('Subnet', gateway.spec.external.subnet)?.spec.physical?.providerNetwork;
+    if (!gateway || provider === undefined)
+      return { chosen: [], doubtful: [], linkless: [], down: [], obstacle: 'NoEligibleNode' };
+    const { nodeSelector = {}, replicas, preferredNodes = [], failback } = gateway.spec.placement;
+    // The standby nodes stay too, and so does the order while no node has a claim: a node that joins the group upsets claims until BFD is up.
+    const keepers = failback === 'Never' ? [claimant(world, name) ?? '', ...(gateway.group ?? [])] : [];
+    const duty = dutyOf(world, gateway);
+    const selected = world
+      .derive(candidates, provider)
+      .filter((node) => selects(nodeSelector, world.get('Node', node.name)?.labels ?? {}))
+      .map((node) => ({ ...node, fitness: fitnessOf(world, node.name, node.linkDown ? {} : duty) }));
+    const eligible = selected.filter(({ reason }) => reason === undefined);
+    const hasWorking = eligible.some(({ fitness }) => !isImpaired(fitness));
+    const staying = eligible.find(
+      ({ name: node, fitness }) =>
+        isImpaired(fitness) &&
+        node === claimant(world, name) &&
+        (!hasWorking || (fitness.grade === 'unknown' && !canLetGo(world, gateway, node))),
+    );
+    const order = [...keepers, ...preferredNodes];
+    const rank = (node: string) => (order.includes(node) ? order.indexOf(node) : order.length);
+    const inOrder = selected
+      .filter(({ reason, linkDown }) => reason === undefined || linkDown)
+      // A broken node leaves the group: a chassis that reaches no other member would take itself for cut off, and claim nothing.
+      .filter(({ fitness }) => !hasWorking || fitness.grade !== 'broken')
+      .map((node) => ({
+        ...node,
+        weight: weight(name, node.name),
+        place: node === staying ? -1 : rankOf(node.fitness),
+      }))
+      .sort(
+        (a, b) =>
+          a.place - b.place || rank(a.name) - rank(b.name) || compare(b.weight, a.weight) || compare(a.name, b.name),
+      );
+    const whyNot = ({ name: node, reason, fitness }: (typeof selected)[number]): string | undefined =>
+      reason ?? (hasWorking && node !== staying?.name && isImpaired(fitness) ? fitness.why : undefined);
+    const group = inOrder.filter(({ linkDown }) => !linkDown).slice(0, replicas);
+    const chosen = group.filter((node) => whyNot(node) === undefined).map(groupNode);
+    return {
+      chosen,
+      doubtful: group.slice(chosen.length).map(groupNode),
+      linkless: inOrder
+        .slice(0, replicas)
+        .filter(({ linkDown }) => linkDown)
+        .map(groupNode),
+      down: selected.flatMap((node) => {
+        const reason = whyNot(node);
+        return reason === undefined ? [] : [{ name: node.name, reason }];
+      }),
+      obstacle:
+        chosen.length > 0
+          ? undefined
+          : selected.some(({ uplinkMissing }) => uplinkMissing)
+            ? 'UplinkMissing'
+            : 'NoEligibleNode',
+    };
+  },
+};
+
+/** What a Gateway needs of its node. */
+export function dutyOf(world: World<Inputs>, { spec }: Inputs['Gateway']): Duty {
+  const subnet = world.get('Subnet', spec.external.subnet);
+  const uplink = subnet?.spec.physical?.providerNetwork ?? '';
+  if (!subnet || !isRouted(world, subnet) || !world.derive(isSubnetAnnounced, spec.external.subnet)) return { uplink };
+  return { uplink, routedFamilies: subnet.spec.cidrs.flatMap((text) => parseCidr(text)?.family ?? []) };
+}
+
+/** Whether routers prefer other nodes once a node has lost its agent. Agents and speakers of earlier releases do not see to that. */
+export const yieldsRoutes = (world: World<Inputs>, node: string): boolean =>
+  world.get('NodeNetwork', node)?.bgp?.sessions.every(({ state, yields }) => yields || state !== 'Established') !==
+  false;
+
+/** Whether a Gateway may leave a node whose agent is lost. That agent withdraws no route, and a static route does not follow either. */
+function canLetGo(world: World<Inputs>, { meta, spec }: Inputs['Gateway'], node: string): boolean {
+  // After an outage of the API server, an agent doubts its own report for a moment.
+  if (!isAgentAway(world, node)) return false;
+  if (!isRoutedGateway(world, meta.name)) return true;
+  return world.derive(isSubnetAnnounced, spec.external.subnet) && yieldsRoutes(world, node);
+}
+
+/** The node whose chassis has claimed a Gateway, dead or alive. Until the southbound database has been read, the one in the status. */
+function claimant(world: World<Inputs>, name: string): string | undefined {
+  if (!world.get('Database', 'southbound')?.schema) return world.get('Gateway', name)?.wasOn;
+  const chassis = world.get('GatewayPort', gatewayExternalPortName(name))?.chassis;
+  return chassis === undefined ? undefined : world.derive(nodeOfChassis, chassis);
+}
+
+function candidate(world: World<Inputs>, name: string, provider: string): Candidate {
+  const own = world.get('NodeNetwork', name);
+  const chassis = world.derive(reportedChassis, name) ?? '';
+  const obstacle = nodeObstacle(world, name);
+  const found = { name, chassis, reason: obstacle, uplinkMissing: false, linkDown: false };
+  if (obstacle !== undefined || provider === NO_PROVIDER) return found;
+  const uplink = own?.providerNetworks.find((each) => each.name === provider);
+  if (uplink?.state === 'Ready') return found;
+  const reason = `ProviderNetwork ${provider} ${uplink?.state === undefined ? 'is not on this node' : `is ${uplink.state}`}.`;
+  return { ...found, reason, uplinkMissing: true, linkDown: uplink?.state === 'LinkDown' };
+}
+
+const groupNode = ({ name, chassis }: Candidate): GatewayNode => ({ name, chassis });
+
+/** What keeps a node from carrying any Gateway or link, even if no other node can. */
+export function nodeObstacle(world: World<Inputs>, name: string): string | undefined {
+  const node = world.get('Node', name);
+  const own = world.get('NodeNetwork', name);
+  if (!node || node.outOfService || !world.derive(isLive, name)) return 'The Node is not ready.';
+  if (!own) return 'It has no NodeNetwork: the Subnetes agent has not run there.';
+  if (lacksKeys(world, own)) return 'It cannot encrypt.';
+  if (own.spec.gateway === 'Denied') return 'Its NodeNetwork says gateway: Denied.';
+  return world.derive(reportedChassis, name) === undefined ? 'ovn-controller has not registered it.' : undefined;
+}
+
+const isLive: Derivation<Inputs, boolean> = {
+  name: 'isLive',
+  compute: (world, name) => countsAsReady(world, world.get('Node', name)),
+};
+
+/** Hexadecimal; the larger goes first (rendezvous hashing). */
+export function weight(gateway: string, node: string): string {
+  return createHash('sha256').update(`${gateway}\0${node}`).digest('hex');
+}
+
+/** The node that carries a Gateway. */
+export interface GatewayActivity {
+  /** The node whose chassis has claimed it and whose NIC has a link; `undefined` if there is none or it is unknown. */
+  readonly node: string | undefined;
+  /** Whether the chassis of a live node has claimed it. */
+  readonly ready: boolean;
+  /** The node that has claimed it and has no link: another is to take it over at once. */
+  readonly linkless: string | undefined;
+}
+
+/**
+ * The node that carries a Gateway, from the southbound database. Until that has been read, from the Gateway's status.
+ */
+export const gatewayActivity: Derivation<Inputs, GatewayActivity> = {
+  name: 'gatewayActivity',
+  compute(world, name) {
+    const { chosen, linkless } = world.derive(gatewayPlacement, name);
+    const southbound = world.get('Database', 'southbound');
+    // No southbound database is configured: assume the node where the Gateway should be.
+    if (!southbound) return { node: undefined, ready: chosen.length > 0, linkless: undefined };
+    if (southbound.schema === '') {
+      const { wasOn: node, wasReady: ready = false } = world.get('Gateway', name) ?? {};
+      return { node, ready, linkless: undefined };
+    }
+    const node = claimant(world, name);
+    // A node that leaves the group carries traffic until another one has taken over. The claim of a dead node stays in
+    // the database and is ignored.
+    const alive = node !== undefined && world.derive(isLive, node);
+    // If no node has a session, the active one keeps its routes. Routers then hear of them as soon as that session is back.
+    const keepsRoutes = chosen.length === 0 && isRoutedGateway(world, name);
+    const dark = alive && !keepsRoutes && linkless.some((each) => each.name === node);
+    return {
+      node: alive && !dark ? node : undefined,
+      // Still ready: traffic stops only for the moment that another node needs to take over.
+      ready: alive && chosen.length > 0,
+      linkless: dark ? node : undefined,
+    };
+  },
+};
+
+/** The node of a chassis. */
+export const nodeOfChassis: Derivation<Inputs, string | undefined> = {
+  name: 'nodeOfChassis',
+  compute: (world, chassis) => world.all('NodeNetwork').find((node) => world.derive(reportedChassis, node) === chassis),
+};

@@ -1,0 +1,410 @@
+/**
+ * Gateways: whether one is accepted, its addresses, and the link between its router and that of its Vpc. Each Gateway
+ * is a logical router of its own, so that several Gateways of one Vpc can be on one External Subnet:
+ *
+ *   Vpc's router ── transit link ── Gateway's router ── External Subnet's switch ── physical network
+ *
+ * Each address is an IP object in the operator's namespace. These objects are the only record of who has an address.
+ */
+
+import { createHash } from 'node:crypto';
+import { systemNamespace } from '../../api/index.ts';
+import { lostInBackup } from '../../model/backup-note.ts';
+import { dependantsOfGateway, mayBeInForce } from '../../model/dependants.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { gatewaysOfSubnet, gatewaysOfVpc, ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { nameHash } from '../../model/name-hash.ts';
+import { byAge, precedes } from '../../model/precedence.ts';
+import { missingConfig } from '../../model/role.ts';
+import { isRoutedGateway } from '../../model/routed.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { type Address, type Family, formatAddress, parseAddress } from '../../net/address.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { internalRanges } from '../../net/internal-ranges.ts';
+import { nodeGatewayAddresses } from '../../net/link-addresses.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { addressFinding, describe, routerMove } from '../addressing/ip-faults.ts';
+import { holderOfAddress, ipFinding } from '../addressing/ip-findings.ts';
+import { numbersOf } from '../claims/numbers.ts';
+import { firstClash, refusalFor } from '../claims/ranges.ts';
+import type { Claim } from '../claims/uses.ts';
+import { configOf, vpcObstacle } from '../join-network/join-network.ts';
+import { decidedClaims } from '../subnets/decided-claims.ts';
+import { type SubnetNetwork, subnetFinding, subnetNetwork } from '../subnets/subnets.ts';
+import { isGatewayImpaired } from './gateway-health.ts';
+import { gatewayActivity } from './gateway-placement.ts';
+import { hasNextHop, nextHopFinding, routedHopFinding, silentFamilies } from './next-hops.ts';
+import { activeNodeAddresses, gatewayLinkNumber } from './node-gateways.ts';
+
+/** The transit link of one family: two addresses of a network that is used for nothing else. */
+export interface TransitFamily {
+  readonly family: Family;
+  /** The end of the Vpc's router: where the Gateway sends what comes in. */
+  readonly vpc: Address;
+  /** The end of the Gateway's router: where the Vpc sends what leaves. */
+  readonly gateway: Address;
+  /** Prefix length of the link. */
+  readonly prefix: number;
+}
+
+/** An accepted Gateway, as a way out of its Vpc. */
+export interface GatewayWay {
+  readonly name: string;
+  readonly vpc: string;
+  /** The smaller number wins. */
+  readonly priority: number;
+  /** Its families: those of its External Subnet. */
+  readonly transit: readonly TransitFamily[];
+  /** Its external addresses, canonical: of each family the first is the router's. */
+  readonly addresses: readonly string[];
+  /** Present with `external.nodeAddress`: the addresses of the active node, which the outside sees in place of `addresses`. */
+  readonly nodeAddresses?: readonly string[];
+  /** Whether a node carries its traffic now. */
+  readonly ready: boolean;
+  /** Whether one of its nodes works, and a physical router answers as far as BFD watches them. */
+  readonly connected: boolean;
+  /** The families in which no router answers. */
+  readonly silent: readonly Family[];
+}
+
+/** Whether a Gateway is accepted and has all its addresses. Its rows stay as they are until then. */
+export const isGatewayComplete = (world: World<Inputs>, name: string): boolean =>
+  !world.derive(gatewayFinding, name) && world.derive(gatewayAddresses, name).missing.length === 0;
+
+/**
+ * A Gateway as a way out; `undefined` while it is not accepted, or its addresses are not known. One that waits for a further address, or whose
+ * edit is refused, goes on with the addresses that it has. Otherwise its floating addresses and Services would move to another one.
+ */
+export const gatewayWay: Derivation<Inputs, GatewayWay | undefined> = {
+  name: 'gatewayWay',
+  compute(world, name) {
+    const gateway = world.get('Gateway', name);
+    if (!gateway || world.derive(gatewayReferences, name)) return undefined;
+    if (gateway.spec.external.nodeAddress) return wayThroughNode(world, gateway);
+    const network = world.derive(subnetNetwork, gateway.spec.external.subnet);
+    const own = world.derive(gatewayAddresses, name).addresses.map(formatAddress);
+    const { held, programmed } = gateway;
+    const goesOn = programmed && held.length > 0 && held.every((address) => own.includes(address));
+    const addresses = isGatewayComplete(world, name) ? own : goesOn ? held : undefined;
+    const slot = transitSlot(world, gateway);
+    if (!network || !addresses || slot === undefined) return undefined;
+    return {
+      name,
+      vpc: gateway.spec.vpc,
+      priority: gateway.spec.priority,
+      transit: network.families.map(({ family }) => transitOf(family, slot)),
+      addresses,
+      ready: world.derive(gatewayActivity, name).ready,
+      connected: hasNextHop(world, name) && !isGatewayImpaired(world, gateway),
+      silent: silentFamilies(world, name),
+    };
+  },
+};
+
+function wayThroughNode(world: World<Inputs>, gateway: Inputs['Gateway']): GatewayWay | undefined {
+  const { name } = gateway.meta;
+  const slot = transitSlot(world, gateway);
+  const link = gatewayLinkNumber(world, name);
+  if (slot === undefined || link === undefined) return undefined;
+  return {
+    name,
+    vpc: gateway.spec.vpc,
+    priority: gateway.spec.priority,
+    transit: [transitOf('ipv4', slot), transitOf('ipv6', slot)],
+    addresses: nodeGatewayAddresses(link),
+    nodeAddresses: activeNodeAddresses(world, name),
+    ready: world.derive(gatewayActivity, name).ready,
+    connected: !isGatewayImpaired(world, gateway),
+    silent: [],
+  };
+}
+
+/** Whether a Subnet, an Egress or a floating address uses a Gateway. */
+export const isGatewayUsed = (world: World<Inputs>, name: string): boolean =>
+  Object.values(dependantsOfGateway(world, name)).some((names) => names.length > 0);
+
+/**
+ * Whether a Gateway is being deleted and nothing uses it. Its rows are deleted first, then its addresses, then the
+ * object.
+ */
+export function gatewayEnds(world: World<Inputs>, name: string): boolean {
+  return world.get('Gateway', name)?.meta.deleting === true && !isGatewayUsed(world, name);
+}
+
+/** What a Gateway's references lack. */
+export const gatewayReferences: Derivation<Inputs, Finding | undefined> = {
+  name: 'gatewayReferences',
+  compute(world, name) {
+    const gateway = world.get('Gateway', name);
+    if (!gateway) return undefined;
+    if (!configOf(world)) return missingConfig(world);
+    return vpcReference(world, gateway) ?? subnetReference(world, gateway);
+  },
+};
+
+function vpcReference(world: World<Inputs>, { meta, spec, programmed }: Inputs['Gateway']): Finding | undefined {
+  const name = spec.vpc;
+  const vpc = world.get('Vpc', name);
+  if (!vpc)
+    return {
+      reason: 'RefNotFound',
+      refs: [`Vpc/${name}`],
+      message: `Vpc ${name} not found. Create it, or create the Gateway in another one: kubectl get vpc`,
+    };
+  const finding = world.derive(vpcObstacle, name);
+  if (finding)
+    return {
+      reason: 'RefNotAccepted',
+      refs: [`Vpc/${name}`],
+      message: `Vpc ${name} is not accepted: ${finding.message}`,
+    };
+  if (vpc.meta.deleting && !programmed && !meta.deleting)
+    return {
+      reason: 'RefNotAccepted',
+      refs: [`Vpc/${name}`],
+      message: `Vpc ${name} is being deleted. Create the Gateway in another Vpc.`,
+    };
+  return undefined;
+}
+
+function subnetReference(world: World<Inputs>, { meta, spec, programmed }: Inputs['Gateway']): Finding | undefined {
+  if (spec.external.nodeAddress) return undefined;
+  const name = spec.external.subnet;
+  const subnet = world.get('Subnet', name);
+  if (!subnet)
+    return {
+      reason: 'RefNotFound',
+      refs: [`Subnet/${name}`],
+      message: `Subnet ${name} (external.subnet) not found. Create it with type: External, or create the Gateway on another one: kubectl get vsub --field-selector spec.type=External`,
+    };
+  if (subnet.spec.type !== 'External')
+    return {
+      reason: 'NotExternal',
+      refs: [`Subnet/${name}`],
+      message: `Subnet ${name} (external.subnet) has type ${subnet.spec.type}. Create the Gateway on a Subnet of type External: kubectl get vsub --field-selector spec.type=External`,
+    };
+  const finding = world.derive(subnetFinding, name);
+  if (finding)
+    return {
+      reason: 'RefNotAccepted',
+      refs: [`Subnet/${name}`],
+      message: `Subnet ${name} is not accepted: ${finding.message}`,
+    };
+  const provider = subnet.spec.physical?.providerNetwork ?? '';
+  if (!world.get('ProviderNetwork', provider) && !programmed)
+    return {
+      reason: 'RefNotAccepted',
+      refs: [`Subnet/${name}`],
+      message: `Subnet ${name} is not in force: ProviderNetwork ${provider} not found. Create it: kubectl get vprov`,
+    };
+  if (subnet.meta.deleting && !programmed && !meta.deleting)
+    return {
+      reason: 'RefNotAccepted',
+      refs: [`Subnet/${name}`],
+      message: `Subnet ${name} is being deleted. Create the Gateway on another Subnet.`,
+    };
+  return undefined;
+}
+
+/** The addresses of a Gateway. */
+export interface GatewayAddresses {
+  /** Those that it has: the router's first, one of each family in the order of the External Subnet, then the others in the order of the spec. */
+  readonly addresses: readonly Address[];
+  /** Addresses without an IP object, and families in which any address will do. */
+  readonly missing: readonly (Address | Family)[];
+}
+
+/** Which addresses a Gateway has, and which it lacks. */
+export const gatewayAddresses: Derivation<Inputs, GatewayAddresses> = {
+  name: 'gatewayAddresses',
+  compute(world, name) {
+    const gateway = world.get('Gateway', name);
+    const network = gateway && world.derive(subnetNetwork, gateway.spec.external.subnet);
+    if (!gateway || !network) return { addresses: [], missing: [] };
+    const own = ownAddresses(world, name);
+    const wanted = wantedAddresses(gateway, network, own);
+    return {
+      addresses: wanted.filter(
+        (each): each is Address => typeof each !== 'string' && own.includes(formatAddress(each)),
+      ),
+      missing: wanted.filter((each) => typeof each === 'string' || !own.includes(formatAddress(each))),
+    };
+  },
+};
+
+/** The addresses that a Gateway should have, and families in which any address will do. */
+function wantedAddresses(
+  { spec, held }: Inputs['Gateway'],
+  network: SubnetNetwork,
+  own: readonly string[],
+): readonly (Address | Family)[] {
+  const given = (spec.external.addresses ?? []).flatMap((text) => parseAddress(text) ?? []);
+  const routers = network.families.map(({ family }): Address | Family => {
+    const first = given.find((address) => address.family === family);
+    if (first) return first;
+    // Allocated: its previous address if it still has it, else its oldest one.
+    const mine = own.flatMap((text) => parseAddress(text) ?? []).filter((address) => address.family === family);
+    return mine.find((address) => held.includes(formatAddress(address))) ?? mine[0] ?? family;
+  });
+  return [...routers, ...given.filter((address) => !routers.includes(address))];
+}
+
+/** IP objects of a Gateway, whatever their state: the older first. */
+export function ipsOfGateway(world: World<Inputs>, name: string): readonly string[] {
+  return world
+    .list(ipsByTarget, targetKey('Gateway', systemNamespace, name))
+    .map((key) => ({ key, ip: world.get('IP', key)! }))
+    .filter(({ ip }) => ip.made)
+    .sort((a, b) => byAge(a.ip, b.ip))
+    .map(({ key }) => key);
+}
+
+/** The addresses that a Gateway has on its External Subnet, in text. */
+function ownAddresses(world: World<Inputs>, name: string): readonly string[] {
+  const subnet = world.get('Gateway', name)?.spec.external.subnet;
+  return ipsOfGateway(world, name).flatMap((key) => {
+    const ip = world.get('IP', key);
+    return ip && ip.spec.subnet === subnet && !ipFinding(world, key) ? (ip.spec.addresses ?? []) : [];
+  });
+}
+
+/** Whether an IP object of a Gateway is needed: one of its addresses is wanted. */
+export function gatewayNeeds(world: World<Inputs>, key: string): boolean {
+  const ip = world.get('IP', key);
+  const name = ip?.spec.target?.name ?? '';
+  if (!ip || !world.get('Gateway', name) || gatewayEnds(world, name)) return false;
+  if (world.get('Subnet', ip.spec.subnet)?.meta.deleting && !mayBeInForce(world, 'Gateway', name)) return false;
+  // It is unknown which addresses the Gateway needs, so it keeps all.
+  const { addresses, missing } = world.derive(gatewayAddresses, name);
+  if (addresses.length + missing.length === 0) return true;
+  return addresses.some((address) => ip.spec.addresses?.includes(formatAddress(address)));
+}
+
+/** The name of the IP object for an address in the spec, or for the allocated address of a family. */
+export function gatewayIpName(gateway: string, slot: string): string {
+  return `gateway-${gateway.slice(0, 200)}-${nameHash(gateway, slot)}`;
+}
+
+/** Why a Gateway is not accepted: an address that it can't have. */
+export const gatewayFinding: Derivation<Inputs, Finding | undefined> = {
+  name: 'gatewayFinding',
+  compute(world, name) {
+    const gateway = world.get('Gateway', name);
+    const network = gateway && world.derive(subnetNetwork, gateway.spec.external.subnet);
+    if (!gateway || !network || world.derive(gatewayReferences, name)) return undefined;
+    const finding =
+      ownFault(world, gateway, network) ??
+      gateway.spec.external.addresses?.map((text) => lostToRival(world, gateway, text)).find(Boolean);
+    if (finding) return finding;
+    for (const each of world.derive(gatewayAddresses, name).missing) {
+      const slot = typeof each === 'string' ? each : formatAddress(each);
+      const refusal = world.get('Allocation', `${systemNamespace}/${gatewayIpName(name, slot)}`);
+      if (refusal) return refusal;
+    }
+    return undefined;
+  },
+};
+
+/** The fault of a Gateway in which no other new Gateway has a part. */
+function ownFault(world: World<Inputs>, gateway: Inputs['Gateway'], network: SubnetNetwork): Finding | undefined {
+  const { name } = gateway.meta;
+  const { addresses = [] } = gateway.spec.external;
+  const overlap = gateway.programmed ? undefined : overlapWithVpc(world, gateway, network);
+  if (overlap) return overlap;
+  const hop = isRoutedGateway(world, name) ? routedHopFinding(gateway) : nextHopFinding(gateway, network);
+  if (hop) return hop;
+  const own = ipsOfGateway(world, name).map((key) => world.get('IP', key)!);
+  for (const text of addresses) {
+    const holder = own.find(({ spec }) => spec.subnet === network.name && spec.addresses?.includes(text));
+    const finding = addressFinding(text, network, holder) ?? taken(world, gateway, text);
+    if (finding) return finding;
+  }
+  return gateway.programmed ? undefined : lostInBackup(gateway, addresses);
+}
+
+/** Outside and inside of a Gateway must differ: what comes back for a pod would be looked for on the external network. */
+export function overlapWithVpc(
+  world: World<Inputs>,
+  { spec }: Inputs['Gateway'],
+  external: {
+    readonly name: string;
+    readonly families: readonly Pick<SubnetNetwork['families'][number], 'cidr' | 'text'>[];
+  },
+): Finding | undefined {
+  const wants = external.families.map(
+    ({ cidr, text }): Claim => ({
+      use: 'gateway',
+      range: cidr,
+      text: `${text} of Subnet ${external.name} (external.subnet)`,
+    }),
+  );
+  const { vpc } = spec;
+  const clash = firstClash(world, { kind: 'Gateway', router: { vpc, wants }, decided: decidedClaims(world, vpc) });
+  const refusal = refusalFor(clash, 'Create the Gateway on another External Subnet');
+  return refusal && { ...refusal, value: external.name };
+}
+
+/** The finding if an IP of another object has an address. */
+function taken(world: World<Inputs>, gateway: Inputs['Gateway'], text: string): Finding | undefined {
+  const { name } = gateway.meta;
+  const { subnet } = gateway.spec.external;
+  const winner = holderOfAddress(world, subnet, text);
+  return winner === undefined || ipsOfGateway(world, name).includes(winner)
+    ? undefined
+    : addressTaken(text, describe(world, winner), routerMove(world, winner));
+}
+
+/** The finding if another Gateway asks for a free address first. One that is refused does not count. */
+function lostToRival(world: World<Inputs>, gateway: Inputs['Gateway'], text: string): Finding | undefined {
+  const { subnet } = gateway.spec.external;
+  const network = world.derive(subnetNetwork, subnet);
+  if (!network || holderOfAddress(world, subnet, text) !== undefined) return undefined;
+  const first = world
+    .list(gatewaysOfSubnet, subnet)
+    .map((other) => world.get('Gateway', other)!)
+    .filter((other) => other === gateway || (!other.meta.deleting && other.spec.external.addresses?.includes(text)))
+    .filter(
+      (other) =>
+        other === gateway || !(world.derive(gatewayReferences, other.meta.name) ?? ownFault(world, other, network)),
+    )
+    .sort(precedes)[0];
+  return first === gateway || first === undefined
+    ? undefined
+    : addressTaken(text, `gateways.subnetes.io ${first.meta.name}`);
+}
+
+function addressTaken(text: string, holder: string, cure = 'release this one'): Finding {
+  return {
+    reason: 'AddressTaken',
+    value: text,
+    message: `Address ${text} is held by ${holder}. Choose another address, or ${cure}.`,
+  };
+}
+
+/** The number of transit links of a Vpc. */
+const SLOTS = 4096;
+
+/** The number of each Gateway's transit link in a Vpc. */
+const transitSlots: Derivation<Inputs, ReadonlyMap<string, number>> = {
+  name: 'transitSlots',
+  compute(world, vpc) {
+    const gateways = world.list(gatewaysOfVpc, vpc).map((name) => world.get('Gateway', name)!);
+    return numbersOf(SLOTS, (name) => createHash('sha256').update(name).digest().readUInt16BE(0), gateways.sort(byAge));
+  },
+};
+
+/** That of one Gateway; `undefined` if none is left. */
+export const transitSlot = (world: World<Inputs>, { meta, spec }: Inputs['Gateway']): number | undefined =>
+  world.derive(transitSlots, spec.vpc).get(meta.name);
+
+/** In a /31 OVN sends no ICMP errors, so each IPv4 link is a /30. */
+function transitOf(family: Family, slot: number): TransitFamily {
+  const link = parseCidr(internalRanges.transit[family])!.first + BigInt(4 * slot);
+  const first = family === 'ipv4' ? link + 1n : link;
+  return {
+    family,
+    vpc: { family, value: first },
+    gateway: { family, value: first + 1n },
+    prefix: family === 'ipv4' ? 30 : 127,
+  };
+}

@@ -1,0 +1,216 @@
+/** Node attachments: which Vpcs have a port on the nodes, and what their join networks are. Such Vpcs share the nodes' one routing table. */
+
+import { defaultName } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { precedes } from '../../model/precedence.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
+import type { Finding } from '../../model/verdict.ts';
+import type { Address } from '../../net/address.ts';
+import { type Cidr, formatCidr, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { heldOnNodes, holdsJoinNetwork, joinClaims, subnetClaims, subnetsHeldIn } from '../claims/held.ts';
+import { type Claims, clashAmong, firstClash, refusalFor } from '../claims/ranges.ts';
+import type { Claim, HeldClaim } from '../claims/uses.ts';
+import { hostNetworkFinding } from '../host/host-networks.ts';
+
+/** The join network of an attached Vpc. */
+export interface JoinNetwork {
+  readonly cidrs: readonly Cidr[];
+  /** The router's address in each CIDR: its first. */
+  readonly gateways: readonly Address[];
+  /** Name of the internal port on each node. */
+  readonly interface: string;
+}
+
+/** The installation's settings; `undefined` without a NetworkConfig. */
+export function configOf(world: World<Inputs>): Inputs['NetworkConfig'] | undefined {
+  return world.get('NetworkConfig', defaultName);
+}
+
+/** The join network of a Vpc; `undefined` without nodeAttachment. */
+export function joinNetworkOf(world: World<Inputs>, vpc: Inputs['Vpc']): JoinNetwork | undefined {
+  const attachment = vpc.spec.nodeAttachment;
+  if (!attachment) return undefined;
+  const cidrs = parseCidrs(attachment.cidrs ?? vpc.joinCidrs ?? configOf(world)?.spec.joinCidrs);
+  return {
+    cidrs,
+    gateways: cidrs.map(({ family, first }) => ({ family, value: first + 1n })),
+    interface: attachment.interface,
+  };
+}
+
+/** The findings of Vpcs that are not accepted, by name. All are decided together, in the order of precedence. */
+const vpcFindings: Derivation<Inputs, ReadonlyMap<string, Finding>> = {
+  name: 'vpcFindings',
+  compute(world) {
+    const findings = new Map<string, Finding>();
+    const taken: HeldClaim[] = [];
+    const interfaces = new Map<string, string>();
+    for (const vpc of attachedInOrder(world)) {
+      const name = vpc.meta.name;
+      const refusal = refusalOf(world, 'Vpc', vpc);
+      if (refusal) {
+        findings.set(name, refusal);
+        continue;
+      }
+      const join = joinNetworkOf(world, vpc)!;
+      const own = joinClaims(name, join.cidrs.map(formatCidr));
+      // A Vpc that attaches later brings its Subnets to the nodes.
+      const subnets = world.derive(subnetsInForce, name);
+      const wanted = [...own, ...subnets];
+      // What is attached stays, when a node arrives or the Services' range changes: the newcomer is the mistake.
+      const entry = holdsJoinNetwork(vpc) ? undefined : entryFinding(world, name, own, subnets, taken);
+      const overlap = entry ?? overlapWithEarlier(wanted, taken);
+      const finding = interfaceConflict(interfaces, join.interface, overlap) ?? overlap;
+      if (finding) {
+        findings.set(name, finding);
+        continue;
+      }
+      interfaces.set(join.interface, name);
+      taken.push(...wanted);
+    }
+    return findings;
+  },
+};
+
+/** Without the ranges into which Subnets are about to grow: these give way to an attachment. */
+const subnetsInForce: Derivation<Inputs, readonly HeldClaim[]> = {
+  name: 'subnetsInForceOfVpc',
+  compute: (world, vpc) => subnetsHeldIn(world, vpc).flatMap((subnet) => subnetClaims(subnet, subnet.spec.cidrs)),
+};
+
+/** Why a Vpc can't get a nodeAttachment. The nodes get routes to it, and its router gets routes to the Services and the nodes. */
+function entryFinding(
+  world: World<Inputs>,
+  vpc: string,
+  join: readonly Claim[],
+  subnets: readonly Claim[],
+  attached: readonly Claim[],
+): Finding | undefined {
+  const installation = (['Services', 'node'] as const).flatMap((use) => world.derive(heldOnNodes, use));
+  const brought = installation.map(({ use, range, text }) => ({
+    use,
+    range,
+    text: `${text} of ${use === 'node' ? 'a node' : 'the Services'}`,
+  }));
+  const nodes = [...join, ...subnets];
+  const clash = firstClash(world, { kind: 'Vpc', router: { vpc, wants: [...join, ...brought] }, nodes });
+  return (
+    refusalFor(clash, cureFor(clash?.want, [...installation, ...subnets, ...attached])) ??
+    // Nodes may be on the physical network of an External Subnet.
+    hostNetworkFinding(
+      world,
+      nodes.filter(({ use }) => use !== 'physical'),
+      'Remove spec.nodeAttachment, or give it other cidrs if this is its join network',
+    )
+  );
+}
+
+const cureFor = (want: Claim | undefined, taken: readonly Claim[]): string =>
+  want?.use === 'join'
+    ? `Set spec.nodeAttachment.cidrs of this Vpc to a free range${exampleBeside(taken)}`
+    : 'Remove spec.nodeAttachment';
+
+/** The finding if a Vpc overlaps one that goes before it. */
+function overlapWithEarlier(wanted: readonly Claim[], taken: readonly HeldClaim[]): Finding | undefined {
+  const clash = clashAmong(wanted, taken);
+  return refusalFor(clash, cureFor(clash?.want, taken));
+}
+
+/** The join networks that are accepted now, whether or not a status says so yet. */
+export const decidedJoins =
+  (world: World<Inputs>, vpc: string): Claims =>
+  (table, use) =>
+    use !== 'join'
+      ? []
+      : table === 'nodes'
+        ? world.derive(allJoins, '')
+        : joinClaims(vpc, joinCidrsOf(world, vpc).map(formatCidr));
+
+const allJoins: Derivation<Inputs, readonly HeldClaim[]> = {
+  name: 'allJoins',
+  compute: (world) =>
+    world.derive(attachedVpcs, '').flatMap((name) => joinClaims(name, joinCidrsOf(world, name).map(formatCidr))),
+};
+
+/** Whether a Vpc exists, is accepted and has a node attachment. */
+export const isAttached: Derivation<Inputs, boolean> = {
+  name: 'isAttached',
+  compute: (world, name) =>
+    world.get('Vpc', name)?.spec.nodeAttachment !== undefined && world.derive(vpcFinding, name) === undefined,
+};
+
+/** Whether the nodes have ports in a Vpc: it is attached, or was and is held now, and what runs is not torn down. */
+export const hasNodePorts: Derivation<Inputs, boolean> = {
+  name: 'hasNodePorts',
+  compute(world, name) {
+    const vpc = world.get('Vpc', name);
+    return world.derive(isAttached, name) || (vpc?.spec.nodeAttachment !== undefined && holdsJoinNetwork(vpc));
+  },
+};
+
+/** The CIDRs of Services in text, in a Vpc with nodeAttachment; none in others, where pods may have such addresses. */
+export const serviceCidrsIn = (world: World<Inputs>, vpc: string): readonly string[] =>
+  world.derive(hasNodePorts, vpc) ? (configOf(world)?.spec.serviceCidrs ?? []) : [];
+
+/** Why one Vpc is not accepted. */
+export const vpcFinding: Derivation<Inputs, Finding | undefined> = {
+  name: 'vpcFinding',
+  compute: (world, name) => world.derive(vpcFindings, '').get(name),
+};
+
+/** Why nothing can use a Vpc. One that was running when it got a nodeAttachment that is refused goes on without it. */
+export const vpcObstacle: Derivation<Inputs, Finding | undefined> = {
+  name: 'vpcObstacle',
+  compute(world, name) {
+    const finding = world.derive(vpcFinding, name);
+    const vpc = finding && world.get('Vpc', name);
+    return vpc?.programmed && vpc.joinCidrs === undefined ? undefined : finding;
+  },
+};
+
+/** The ranges of a Vpc's join network; none while the nodes have no ports there. */
+export function joinCidrsOf(world: World<Inputs>, name: string): readonly Cidr[] {
+  const vpc = world.derive(hasNodePorts, name) ? world.get('Vpc', name) : undefined;
+  return (vpc && joinNetworkOf(world, vpc)?.cidrs) ?? [];
+}
+
+/** Names of the accepted Vpcs with node attachment, sorted. */
+export const attachedVpcs: Derivation<Inputs, readonly string[]> = {
+  name: 'attachedVpcs',
+  compute: (world) => world.all('Vpc').filter((name) => world.derive(isAttached, name)),
+};
+
+/** A range for a join network that overlaps none of these. */
+function exampleBeside(taken: readonly Claim[]): string {
+  // 100.64.0.0/10 is for networks that are not visible from outside (RFC 6598). NetworkConfigs begin with its first part.
+  const all = Array.from({ length: 63 }, (_, index) => `100.${65 + index}.0.0/16`);
+  const free = all.find((text) => !taken.some(({ range }) => overlaps(range, parseCidr(text)!)));
+  return free === undefined ? '' : `, for example ${free}`;
+}
+
+function attachedInOrder(world: World<Inputs>): readonly Inputs['Vpc'][] {
+  return world
+    .all('Vpc')
+    .map((name) => world.get('Vpc', name)!)
+    .filter((vpc) => vpc.spec.nodeAttachment !== undefined)
+    .sort((a, b) => Number(holdsJoinNetwork(b)) - Number(holdsJoinNetwork(a)) || precedes(a, b));
+}
+
+/** An empty nodeAttachment has the interface and the join network of the first one, so the message names both cures. */
+function interfaceConflict(
+  interfaces: ReadonlyMap<string, string>,
+  networkInterface: string,
+  overlap: Finding | undefined,
+): Finding | undefined {
+  const holder = interfaces.get(networkInterface);
+  if (holder === undefined) return undefined;
+  let number = 1;
+  while (interfaces.has(`ovn${number}`)) number++;
+  return {
+    reason: 'InterfaceTaken',
+    refs: [`Vpc/${holder}`],
+    value: overlap?.value ?? networkInterface,
+    message: `Interface ${networkInterface} on the nodes is in use by vpcs.subnetes.io ${holder}. Set spec.nodeAttachment.interface to another name, for example ovn${number}.${overlap ? ` Also, ${overlap.message}` : ''}`,
+  };
+}

@@ -1,0 +1,84 @@
+/**
+ * Keeps a virtual machine in its Services during a live migration (docs/decisions/live-migration.md). The old pod stops being ready when the guest
+ * leaves, and the new pod becomes ready only after its readiness gate and its first probe. The controller lists the machine in an
+ * EndpointSlice of its own for that time. That slice is also the record that the machine was ready, because a drain deletes the old pod.
+ */
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import { claimedAddresses, ipsOfMachine, migrationPodsOfNamespace, podsOfMachine } from '../../model/indexes.ts';
+import type { Endpoint, EndpointSliceFacts } from '../../model/kubernetes/kubernetes.ts';
+import { slicesBehind } from '../../model/service-slices.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { incomingPod, presentPodKey } from '../addressing/ip.ts';
+
+/** The key of the clock that runs from the end of a migration until the new pod is ready, or should have been. */
+export const readinessClockOf = (pod: string): string => `Pod ${pod}`;
+
+/** The key of the clock that runs for {@link DEPARTURE_SECONDS} when a machine's pod is no longer ready. */
+export const departureClockOf = (pod: string): string => `Departure ${pod}`;
+
+/**
+ * When the guest leaves, the old pod can turn unready before anything reports the move: its probe fails, or KubeVirt stops the containers of its
+ * disks. The guest's container exits about two seconds later. If it still runs after this time, the guest itself is unhealthy.
+ */
+export const DEPARTURE_SECONDS = 10;
+
+/** Whether one of the controller's slices lists the IP as serving. */
+const isListed = (world: World<Inputs>, service: string, ip: IPFacts): boolean =>
+  slicesBehind(world, service).some(
+    ({ isOwn, endpoints }) =>
+      isOwn && endpoints.some(({ address, serving }) => serving && claimedAddresses(ip).includes(address)),
+  );
+
+/** Whether a machine is migrating away from a pod. */
+const isSource = (world: World<Inputs>, ip: IPFacts, pod: Inputs['Pod']): boolean =>
+  (incomingPod(world, ip) ?? pod).meta.uid !== pod.meta.uid;
+
+/** Whether a machine was ready before its migration, and the readiness of its new pod says nothing yet. */
+export function inheritsReadiness(world: World<Inputs>, service: string, ip: IPFacts): boolean {
+  const key = presentPodKey(world, ip);
+  const pod = world.get('Pod', key);
+  if (!pod?.virtualMachine || pod.terminal) return false;
+  const { name, incoming, exited } = pod.virtualMachine;
+  const mayHaveLeft = exited || !world.get('Clock', departureClockOf(key))?.expired;
+  if (isSource(world, ip, pod) && mayHaveLeft && isListed(world, service, ip)) return true;
+  if (exited || !incoming || pod.meta.deleting || world.get('Clock', readinessClockOf(key))?.expired) return false;
+  const pods = world.list(podsOfMachine, `${pod.meta.namespace}/${name}`);
+  return isListed(world, service, ip) || pods.some((each) => world.get('Pod', each)?.ready);
+}
+
+const hasMigrationPods: Derivation<Inputs, boolean> = {
+  name: 'hasMigrationPods',
+  compute: (world, namespace) => world.count(migrationPodsOfNamespace, namespace) > 0,
+};
+
+/** Kubernetes' slices of a Service, reduced to the endpoints that the controller must list as ready. Slices without any are left out. */
+export function migratingEndpoints(world: World<Inputs>, key: string): readonly EndpointSliceFacts[] {
+  const service = world.get('Service', key);
+  if (!service?.hasSelector || service.publishesAll || !world.derive(hasMigrationPods, service.meta.namespace))
+    return [];
+  return slicesBehind(world, key)
+    .filter(({ isOwn }) => !isOwn)
+    .map((slice) => ({
+      ...slice,
+      endpoints: slice.endpoints.filter(
+        (each) => each.pod?.namespace === slice.meta.namespace && needsListing(world, key, each),
+      ),
+    }))
+    .filter(({ endpoints }) => endpoints.length > 0);
+}
+
+function needsListing(world: World<Inputs>, service: string, endpoint: Endpoint): boolean {
+  const key = `${endpoint.pod?.namespace}/${endpoint.pod?.name}`;
+  const pod = world.get('Pod', key);
+  if (!pod?.virtualMachine) return false;
+  const ip = world
+    .list(ipsOfMachine, `${pod.meta.namespace}/${pod.virtualMachine.name}`)
+    .map((each) => world.get('IP', each)!)
+    .find((each) => claimedAddresses(each).includes(endpoint.address));
+  if (!ip || presentPodKey(world, ip) !== key) return false;
+  // The slice is written before the move, so that the Service does not wait for the controller.
+  if (endpoint.ready) return isSource(world, ip, pod);
+  // Pods and slices arrive through separate watches, in either order.
+  if (pod.ready) return !pod.meta.deleting && isListed(world, service, ip);
+  return inheritsReadiness(world, service, ip);
+}

@@ -1,0 +1,136 @@
+/**
+ * The destinations that a Vpc may reach with a node's address, through its node link or through a Gateway with `external.nodeAddress`.
+ * The agents' packet filters and `subnetes trace` both ask here.
+ */
+
+import { isPhysical } from '../../model/addressing/physical.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { subnetsOfVpc } from '../../model/indexes.ts';
+import { otherPluginCidrs } from '../../model/role.ts';
+import { bothFamilies } from '../../net/address.ts';
+import { type Cidr, everything, gaps, isInRanges, isWithin, parseCidrs, type Range, without } from '../../net/cidr.ts';
+import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
+import { asNetwork } from '../../net/text.ts';
+import { relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { serverAddresses, usedNetworks } from '../host/host-networks.ts';
+import { attachedVpcs, configOf, hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+
+/** Destinations that are closed for one reason. */
+interface ClosedRanges {
+  /** Completes the sentence "The address is …". */
+  readonly what: string;
+  readonly ranges: readonly Cidr[];
+}
+
+/** Instance metadata and host agents outside of the link-local ranges: Alibaba, Azure, Oracle, AWS, Google and Oracle again. */
+const metadataServices = [
+  '100.100.100.200/32',
+  '168.63.129.16/32',
+  '192.0.0.192/32',
+  'fd00:ec2::/32',
+  'fd20:ce::254/128',
+  'fd00:c1::a9fe:a9fe/128',
+];
+
+const neverOpen: readonly ClosedRanges[] = [
+  {
+    what: "link-local or a cloud's metadata service",
+    ranges: parseCidrs([...linkLocalAndInternal, ...metadataServices]),
+  },
+  {
+    what: 'not a routable unicast address',
+    ranges: parseCidrs(['0.0.0.0/8', '127.0.0.0/8', '224.0.0.0/4', '255.255.255.255/32', '::/64', 'ff00::/8']),
+  },
+];
+
+/** Ranges that the Internet does not route. NAT64, Teredo and 6to4 count too, because their addresses can embed a private IPv4 address. */
+const privateRanges: readonly Cidr[] = [
+  ...parseCidrs([
+    '10.0.0.0/8',
+    '100.64.0.0/10',
+    '172.16.0.0/12',
+    '192.0.0.0/24',
+    '192.168.0.0/16',
+    '198.18.0.0/15',
+    '240.0.0.0/4',
+  ]),
+  ...without(everything('ipv6'), parseCidrs(['2000::/3'])),
+  ...parseCidrs(['2001::/32', '2002::/16']),
+];
+
+/** Tunnel endpoints, also those of other clusters and of switches, trust the node's address. So these UDP ports are closed everywhere. */
+export const closedUdpPorts: readonly number[] = [tunnelPorts.VXLAN, relayUdpPort, tunnelPorts.Geneve];
+
+/** What no entry of `allowedPrivateCidrs` opens. */
+const alwaysClosed: Derivation<Inputs, readonly ClosedRanges[]> = {
+  name: 'alwaysClosed',
+  compute(world) {
+    const nodes = world.all('Node').flatMap((name) => world.get('Node', name)?.addresses ?? []);
+    const servers = world.derive(serverAddresses, '').map(({ address }) => address);
+    const attached = world
+      .derive(attachedVpcs, '')
+      .flatMap((vpc) => [...joinCidrsOf(world, vpc), ...overlayRanges(world, vpc)]);
+    return [
+      ...neverOpen,
+      { what: 'an address of a node', ranges: parseCidrs(nodes.map(asNetwork)) },
+      { what: 'an address of the API server or of the OVN databases', ranges: parseCidrs(servers.map(asNetwork)) },
+      { what: 'in the Service range', ranges: parseCidrs(configOf(world)?.spec.serviceCidrs) },
+      { what: 'in the pod range of the other network plugin', ranges: parseCidrs(otherPluginCidrs(world)) },
+      { what: 'in another Vpc', ranges: attached },
+    ];
+  },
+};
+
+function overlayRanges(world: World<Inputs>, vpc: string): readonly Cidr[] {
+  return world.list(subnetsOfVpc, vpc).flatMap((name) => {
+    const subnet = world.get('Subnet', name)!;
+    return isPhysical(subnet) || !(subnet.accepted || subnet.programmed) ? [] : parseCidrs(subnet.spec.cidrs);
+  });
+}
+
+/** The networks that nodes are directly connected to. They count as private even if their addresses are public, as is usual with IPv6. */
+const connectedRanges: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'connectedRanges',
+  compute: (world) =>
+    parseCidrs(world.derive(usedNetworks, '').flatMap(({ use, cidr }) => (use === 'Connected' ? cidr : []))),
+};
+
+/** The private ranges that a Vpc does not list. An attached Vpc reaches all of them through its nodes anyway. */
+function unlistedRanges(world: World<Inputs>, vpc: string): readonly Cidr[] {
+  if (world.derive(hasNodePorts, vpc)) return [];
+  const allowed = parseCidrs(world.get('Vpc', vpc)?.spec.allowedPrivateCidrs);
+  return [...privateRanges, ...world.derive(connectedRanges, '')].flatMap((range) => without(range, allowed));
+}
+
+/** The open destinations of a Vpc, in ascending order. None without a NetworkConfig, because the Service range is then unknown. */
+export const openDestinations: Derivation<Inputs, readonly Range[], [vpc: string]> = {
+  name: 'openDestinations',
+  compute(world, vpc) {
+    if (!configOf(world)) return [];
+    const closed = [...world.derive(alwaysClosed, '').flatMap(({ ranges }) => ranges), ...unlistedRanges(world, vpc)];
+    return bothFamilies.flatMap((family) => gaps(everything(family), closed));
+  },
+};
+
+/** Why an address is closed to a Vpc, as sentences; `undefined` if it is open. */
+export function whyClosed(world: World<Inputs>, vpc: string, address: string): string | undefined {
+  const closed = world.derive(alwaysClosed, '').find(({ ranges }) => isInRanges(ranges, address));
+  if (closed) return `${address} is ${closed.what}, so it is always closed.`;
+  if (!isInRanges(unlistedRanges(world, vpc), address)) return undefined;
+  return `${address} is in a private range or in a network of the nodes. The network admin can open it with allowedPrivateCidrs.`;
+}
+
+/** A sentence about an entry of `allowedPrivateCidrs` that lies in the other plugin's pod range, as is common in clouds; else empty. */
+export function ineffectiveAllowance(world: World<Inputs>, { spec }: Inputs['Vpc']): string {
+  const entry = spec.allowedPrivateCidrs?.find((cidr) => otherPluginCidrs(world).some((pods) => isWithin(cidr, pods)));
+  if (entry === undefined) return '';
+  return `${entry} in allowedPrivateCidrs stays closed, because it is in the pod range of the other network plugin. Let pods reach it through eth0, or narrow spec.podCidrs of the NetworkConfig.`;
+}
+
+/** An eighth of the smallest connection table that an agent sets up. */
+const DEFAULT_CONNECTIONS = 16_384;
+
+/** How many connections a node forwards for a Vpc in one direction; `undefined` means no limit. */
+export const connectionLimitOf = (world: World<Inputs>, vpc: string): number | undefined =>
+  world.get('Vpc', vpc)?.spec.connectionsPerNode ?? (world.derive(hasNodePorts, vpc) ? undefined : DEFAULT_CONNECTIONS);

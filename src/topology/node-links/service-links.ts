@@ -1,0 +1,148 @@
+/**
+ * The service link of a private Vpc, through which nodes reach its offered, exposed and shared Services. The node link can't do that: it has the same
+ * address on every node, so a pod's answer would end on the pod's own node. Here each node that needs the link has its own port and address.
+ * For the same reason, a node uses this link to probe a virtual machine that is migrating to or from it.
+ */
+
+import { createHash } from 'node:crypto';
+import type { LabelSelector } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
+import { hasFeature } from '../../model/role.ts';
+import { entriesOf } from '../../model/service-entries.ts';
+import { type Address, bothFamilies, type Family, formatAddress } from '../../net/address.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { clientAliasRanges, internalRanges } from '../../net/internal-ranges.ts';
+import { macOf } from '../../net/mac.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { numbersOf } from '../claims/numbers.ts';
+import { hasNodePorts } from '../join-network/join-network.ts';
+import { remoteProbers } from '../migrations/migration-probes.ts';
+import { listsOwnServices } from './node-link-numbers.ts';
+import { listedClients } from './shared-clients.ts';
+
+/** The addresses of the IPv4 range without network, router and broadcast. */
+const mostNodes = 8189;
+
+const listsServices = (world: World<Inputs>, vpc: string): boolean =>
+  listsOwnServices(world.get('Vpc', vpc)?.spec ?? {});
+
+/** Whether a Vpc has a service link. Nodes reach the Services of an attached Vpc without one. */
+export const hasServiceLink: Derivation<Inputs, boolean> = {
+  name: 'hasServiceLink',
+  compute: (world, vpc) =>
+    hasFeature(world, 'servicesForNodes') &&
+    !world.derive(hasNodePorts, vpc) &&
+    (listsServices(world, vpc) || world.derive(remoteProbers, vpc).length > 0),
+};
+
+/** Whether a private Vpc lists Services for pods of the default Vpc. */
+export const sharesServices: Derivation<Inputs, boolean> = {
+  name: 'sharesServices',
+  compute: (world, vpc) =>
+    world.derive(hasServiceLink, vpc) && entriesOf(world.get('Vpc', vpc)?.spec, 'sharedServices').length > 0,
+};
+
+/** The Vpcs that do. */
+export const sharingVpcs: Derivation<Inputs, readonly string[]> = {
+  name: 'sharingVpcs',
+  compute: (world) => world.all('Vpc').filter((vpc) => world.derive(sharesServices, vpc)),
+};
+
+/** The ranges from which clients enter a Vpc through its service link, in text; none without one. */
+export const serviceLinkRanges = (world: World<Inputs>, vpc: string): readonly string[] => [
+  ...(world.derive(hasServiceLink, vpc) ? Object.values(internalRanges.serviceLink) : []),
+  ...(world.derive(sharesServices, vpc) ? Object.values(clientAliasRanges) : []),
+];
+
+/** Probes and the clients of exposed Services have the same address on a service link. Only probes, which policies exempt, get source ports from here on. */
+export const firstProbeSourcePort = 32_768;
+
+/** A port on a service link. */
+export interface LinkEnd extends Readonly<Record<Family, string>> {
+  readonly mac: string;
+}
+
+function endAt(offset: number): LinkEnd {
+  const address = (family: Family): Address => ({
+    family,
+    value: parseCidr(internalRanges.serviceLink[family])!.first + BigInt(offset),
+  });
+  return { mac: macOf(address('ipv4')), ipv4: formatAddress(address('ipv4')), ipv6: formatAddress(address('ipv6')) };
+}
+
+/** The port of the Vpc's router. */
+export const serviceLinkRouter: LinkEnd = endAt(1);
+
+/** The port of the node with this number. */
+export const serviceLinkEnd = (number: number): LinkEnd => endAt(number + 2);
+
+/** The addresses of a port with the prefix length of the link. */
+export const serviceLinkCidrs = (end: LinkEnd): readonly string[] =>
+  bothFamilies.map((family) => `${end[family]}/${parseCidr(internalRanges.serviceLink[family])!.prefix}`);
+
+/** The number in a node's status. A derivation of its own, so that other changes of a NodeNetwork concern no link. */
+export const storedNodeNumber: Derivation<Inputs, number | undefined> = {
+  name: 'storedNodeNumber',
+  compute: (world, node) => world.get('NodeNetwork', node)?.serviceLink,
+};
+
+/** The number of each node, the same on all service links; none while no Vpc has one. */
+export const nodeNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
+  name: 'nodeNumbers',
+  compute(world) {
+    const vpcs = world.all('Vpc').filter((vpc) => world.derive(hasServiceLink, vpc));
+    // A migration must not cost a status write for every node.
+    const nodes = vpcs.some((vpc) => listsServices(world, vpc))
+      ? world.all('NodeNetwork')
+      : [...new Set(vpcs.flatMap((vpc) => world.derive(remoteProbers, vpc)))];
+    return numbersOf(
+      mostNodes,
+      (name) => createHash('sha256').update(name).digest().readUInt32BE(0),
+      nodes.map((name) => ({ meta: { name }, link: world.derive(storedNodeNumber, name) })),
+    );
+  },
+};
+
+const selectedNodes: Derivation<Inputs, readonly string[], [selector: string]> = {
+  name: 'nodesForExposedServices',
+  compute(world, json) {
+    const selector = JSON.parse(json) as LabelSelector;
+    return world.all('Node').filter((node) => selects(selector, world.get('Node', node)!.labels));
+  },
+};
+
+/** The nodes that serve the exposed Services of a Vpc; `undefined` means all nodes. */
+export function exposingNodes(world: World<Inputs>, vpc: string): readonly string[] | undefined {
+  const spec = world.get('Vpc', vpc)?.spec;
+  if (entriesOf(spec, 'exposedServices').length === 0) return [];
+  return spec?.exposedNodeSelector && world.derive(selectedNodes, JSON.stringify(spec.exposedNodeSelector));
+}
+
+/** Whether a node is one of these. */
+export const exposesOn = (world: World<Inputs>, vpc: string, node: string): boolean =>
+  exposingNodes(world, vpc)?.includes(node) ?? true;
+
+/** The nodes that need the service link of a Vpc; `undefined` means all nodes. An agent gets the right answer for its own node only. */
+export function nodesOnLink(world: World<Inputs>, vpc: string): readonly string[] | undefined {
+  const exposing = exposingNodes(world, vpc);
+  if (!exposing || world.get('Vpc', vpc)?.spec.servicesForNodes?.length) return undefined;
+  const ofClients = listedClients(world, vpc).map(({ node }) => node);
+  return [...new Set([...exposing, ...ofClients, ...world.derive(remoteProbers, vpc)])].sort();
+}
+
+/** The ports of the nodes on a Vpc's service link, by node; none without one. */
+export const serviceLinkPorts: Derivation<Inputs, ReadonlyMap<string, LinkEnd>> = {
+  name: 'serviceLinkPorts',
+  compute(world, vpc) {
+    if (!world.derive(hasServiceLink, vpc)) return new Map();
+    const numbers = world.derive(nodeNumbers, '');
+    const nodes = nodesOnLink(world, vpc) ?? world.all('Node');
+    return new Map(
+      nodes.flatMap((node) => {
+        const number = numbers.get(node);
+        return number === undefined ? [] : [[node, serviceLinkEnd(number)] as const];
+      }),
+    );
+  },
+};

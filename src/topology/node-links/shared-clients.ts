@@ -1,0 +1,72 @@
+/**
+ * The clients of shared Services. A client's address may also exist in the private Vpc, so the client's node replaces it with an alias.
+ * Each client has its own alias, by which the policies of the private Vpc recognise it.
+ */
+
+import { createHash } from 'node:crypto';
+import { defaultName, type LabelSelector } from '../../api/index.ts';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { claimedAddresses, podsOfNamespace } from '../../model/indexes.ts';
+import { entriesOf, type ServiceEntry } from '../../model/service-entries.ts';
+import { type Address, type Family, formatAddress, parseAddress } from '../../net/address.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { clientAliasRanges } from '../../net/internal-ranges.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { selectedNamespaces } from '../subnets/selected-namespaces.ts';
+
+/** One address of a pod that may use a shared Service. */
+export interface SharedClient {
+  /** `namespace/name`. */
+  readonly pod: string;
+  readonly node: string;
+  readonly family: Family;
+  readonly address: string;
+  readonly alias: string;
+}
+
+/** An IPv4 alias keeps the last 28 bits of the address, so 10.244.0.5 becomes 250.244.0.5. An IPv6 alias ends with a hash. */
+export function aliasOf({ family, value }: Address): string {
+  const host =
+    family === 'ipv4'
+      ? value & 0x0fffffffn
+      : createHash('sha256').update(value.toString(16)).digest().readBigUInt64BE(0);
+  return formatAddress({ family, value: parseCidr(clientAliasRanges[family])!.first + host });
+}
+
+/** The pods of a namespace that have eth0 in the default Vpc. An agent knows those of its own node only. */
+const clientsInNamespace: Derivation<Inputs, readonly SharedClient[]> = {
+  name: 'clientsInNamespace',
+  compute: (world, namespace) =>
+    world.list(podsOfNamespace, namespace).flatMap((key) => {
+      const pod = world.get('Pod', key)!;
+      const ip = pod.terminal ? undefined : world.get('IP', ipOfPod(world, pod.meta) ?? '');
+      if (!ip || world.get('Subnet', ip.spec.subnet)?.spec.vpc !== defaultName) return [];
+      return claimedAddresses(ip).map((address) => {
+        const parsed = parseAddress(address)!;
+        return { pod: key, node: pod.node, family: parsed.family, address, alias: aliasOf(parsed) };
+      });
+    }),
+};
+
+/** The different selectors of clients in some entries, as JSON. */
+export const clientSelectorsOf = (entries: readonly ServiceEntry[]): readonly string[] => [
+  ...new Set(entries.map(({ namespaceSelector }) => JSON.stringify(namespaceSelector))),
+];
+
+/** The clients of one such selector. Most Vpcs have the same one. */
+export const selectedClients: Derivation<Inputs, readonly SharedClient[], [selector: string]> = {
+  name: 'selectedClients',
+  compute: (world, selector) =>
+    selectedNamespaces(world, JSON.parse(selector) as LabelSelector).flatMap((namespace) =>
+      world.derive(clientsInNamespace, namespace),
+    ),
+};
+
+export const clientsOfEntries = (world: World<Inputs>, entries: readonly ServiceEntry[]): readonly SharedClient[] => [
+  ...new Set(clientSelectorsOf(entries).flatMap((selector) => world.derive(selectedClients, selector))),
+];
+
+/** The clients of all entries of a Vpc. An entry without a Service counts too, so that a short-lived Service finds the links in place. */
+export const listedClients = (world: World<Inputs>, vpc: string): readonly SharedClient[] =>
+  clientsOfEntries(world, entriesOf(world.get('Vpc', vpc)?.spec, 'sharedServices'));

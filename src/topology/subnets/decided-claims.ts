@@ -1,0 +1,21 @@
+/** The ranges of Vpcs and Subnets that are accepted now, whether or not their status says so yet. The other kinds are decided after them. */
+import type { Inputs } from '../../model/facts.ts';
+import type { World } from '../../store/store.ts';
+import { reachedThroughNodes, subnetClaims } from '../claims/held.ts';
+import type { Claims } from '../claims/ranges.ts';
+import { attachedVpcs, decidedJoins, hasNodePorts } from '../join-network/join-network.ts';
+import { acceptedSubnetsOf } from './subnets.ts';
+
+/** @param vpc whose router is meant; absent for an object that is in none */
+export const decidedClaims =
+  (world: World<Inputs>, vpc = ''): Claims =>
+  (table, use) => {
+    if (use === 'overlay' || use === 'physical')
+      return (table === 'nodes' ? world.derive(attachedVpcs, '') : [vpc])
+        .flatMap((each) => world.derive(acceptedSubnetsOf, each))
+        .flatMap((name) => subnetClaims(world.get('Subnet', name)!))
+        .filter((claim) => claim.use === use);
+    if (use === 'Services' || use === 'node')
+      return table === 'router' && world.derive(hasNodePorts, vpc) ? reachedThroughNodes(world, vpc, use) : [];
+    return decidedJoins(world, vpc)(table, use);
+  };

@@ -1,0 +1,41 @@
+/** Subnets on routed ProviderNetworks. Their addresses are in the routing table of the nodes, beside those of attached Vpcs. */
+
+import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { incumbency } from '../../model/precedence.ts';
+import type { Finding } from '../../model/verdict.ts';
+import type { World } from '../../store/store.ts';
+import { subnetClaims } from '../claims/held.ts';
+import { clashAmong, firstClash, refusalFor } from '../claims/ranges.ts';
+import type { Claim, HeldClaim } from '../claims/uses.ts';
+import { hostNetworkFinding } from '../host/host-networks.ts';
+
+/** What the nodes have in the way of new ranges. @param attached the ranges of Subnets that the nodes route to */
+export const newRoutedFinding = (
+  world: World<Inputs>,
+  wants: readonly Claim[],
+  attached: readonly HeldClaim[],
+): Finding | undefined =>
+  refusalFor(clashAmong(wants, attached) ?? firstClash(world, { kind: 'Subnet', nodes: wants })) ??
+  hostNetworkFinding(world, wants, 'Choose a range that no network has: a routed Subnet exists only in the nodes');
+
+/** Why a Subnet can't be on its routed ProviderNetwork. */
+export function routedFinding(
+  world: World<Inputs>,
+  subnet: Inputs['Subnet'],
+  attached: () => readonly HeldClaim[],
+): Finding | undefined {
+  const { physical, vpc } = subnet.spec;
+  const refusal = (lack: string, cure: string): Finding => ({
+    reason: 'NotOnRoutedNetwork',
+    refs: [`ProviderNetwork/${physical?.providerNetwork}`],
+    message: `ProviderNetwork ${physical?.providerNetwork} is routed, so it has no ${lack}. ${cure}, or use a ProviderNetwork with NICs.`,
+  });
+  if (isUnmanaged(subnet)) return refusal('pods', 'Remove physical');
+  if (physical?.vlan !== undefined) return refusal('VLANs', 'Remove physical.vlan');
+  if (vpc !== undefined) return refusal('pods', 'Recreate the Subnet without vpc');
+  // An edit may have moved it here from another ProviderNetwork.
+  return subnet.programmed && incumbency(subnet) === 0
+    ? undefined
+    : newRoutedFinding(world, subnetClaims(subnet), attached());
+}

@@ -1,0 +1,451 @@
+/**
+ * Decides which Subnets are accepted, and derives their networks. All Subnets of an address space are decided together,
+ * in the order of precedence, so the result never depends on the order of events.
+ */
+
+import { backupAnnotation } from '../../api/group.ts';
+import { hasPhysicalPorts, isPhysical } from '../../model/addressing/physical.ts';
+import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
+import { isRestoredLoser } from '../../model/backup-note.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { hybridHasVxlanPort } from '../../model/hybrid/hybrid-overlay.ts';
+import { subnetsOfProviderNetwork, subnetsOfVpc } from '../../model/indexes.ts';
+import { precedes } from '../../model/precedence.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
+import { isRouted, routedSubnets } from '../../model/routed.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { type Address, formatAddress, parseAddress } from '../../net/address.ts';
+import { contains, formatCidr, parseCidr, parseEitherWay } from '../../net/cidr.ts';
+import { DisjointRanges } from '../../net/disjoint-ranges.ts';
+import { macOf } from '../../net/mac.ts';
+import { tunnelOverhead } from '../../net/tunnel.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { heldOnNodes, holdsInVpc, holdsRanges, otherPluginClaims, routedClaims, subnetClaims } from '../claims/held.ts';
+import { clashAmong, firstClash, refusalFor } from '../claims/ranges.ts';
+import type { Claim, HeldClaim } from '../claims/uses.ts';
+import { hostNetworkFinding } from '../host/host-networks.ts';
+import { freeAttachment } from '../join-network/attachment-advice.ts';
+import {
+  attachedVpcs,
+  configOf,
+  decidedJoins,
+  hasNodePorts,
+  isAttached,
+  vpcObstacle,
+} from '../join-network/join-network.ts';
+import { foreignRanges } from './foreign-addresses.ts';
+import { newRoutedFinding, routedFinding } from './routed-subnets.ts';
+import { partsOf, type SubnetFamily, type SubnetPart, subnetFamily } from './subnet-ranges.ts';
+
+export type { SubnetFamily } from './subnet-ranges.ts';
+
+/** What others need to know of an accepted Subnet. */
+export interface SubnetNetwork {
+  readonly name: string;
+  /** Absent for an External Subnet without pods, and for an Unmanaged one. */
+  readonly vpc: string | undefined;
+  readonly families: readonly SubnetFamily[];
+  /** Where IPs get their addresses: one part for each pool, and one for what belongs to no pool. */
+  readonly parts: readonly SubnetPart[];
+  /** MAC of the router port; empty in an Unmanaged Subnet. */
+  readonly routerMac: string;
+  /** Largest packet of a pod, in bytes. */
+  readonly mtu: number;
+  /** Whether its ports get DHCP options. */
+  readonly dhcp: boolean;
+  /** Pods and virtual machines that it can connect at most, whatever its ranges. */
+  readonly ports: number;
+  /** IPs that a namespace may have in it at most. */
+  readonly addressesPerNamespace: number | undefined;
+}
+
+/** The MTU if neither Subnet, NetworkConfig nor any node defines one: 1500 less Geneve over IPv4 (58), rounded down. */
+export const fallbackMtu = 1400;
+
+/** The MTU of physical networks that define none. */
+const ethernetMtu = 1500;
+
+/**
+ * An address space: Subnets in one must not overlap. All attached Vpcs share one, because the nodes route to them; it has no name. Every other
+ * Vpc has its own, and so has every VLAN of a ProviderNetwork. All routed ProviderNetworks share one without a name.
+ */
+type Space = [kind: 'Nodes' | 'Vpc' | 'ProviderNetwork', name: string, vlan: string];
+
+/** The spaces of a Subnet: two if its pods are on a physical network. */
+function spacesOf(world: World<Inputs>, subnet: Inputs['Subnet']): readonly Space[] {
+  if (isUnmanaged(subnet)) return [];
+  if (isRouted(world, subnet)) return [['ProviderNetwork', '', '']];
+  const { spec } = subnet;
+  const { physical, vpc } = spec;
+  const spaces: Space[] = physical ? [['ProviderNetwork', physical.providerNetwork, vlanOf(spec)]] : [];
+  if (physical && vpc === undefined) return spaces;
+  return [...spaces, vpc === undefined || world.derive(isAttached, vpc) ? ['Nodes', '', ''] : ['Vpc', vpc, '']];
+}
+
+const vlanOf = ({ physical }: Inputs['Subnet']['spec']): string => String(physical?.vlan ?? '');
+
+/** What of a Subnet's ranges overlaps something that goes before it, in any of its spaces. */
+function overlapOf(world: World<Inputs>, subnet: Inputs['Subnet']): Finding | undefined {
+  for (const space of spacesOf(world, subnet)) {
+    const finding = world.derive(rangeFindings, ...space).get(subnet.meta.name);
+    if (finding) return finding;
+  }
+  return undefined;
+}
+
+/** Names of the Subnets of a space. */
+function subnetsOfSpace(world: World<Inputs>, [kind, name, vlan]: Space): readonly string[] {
+  if (kind === 'ProviderNetwork' && name === '') return routedSubnets(world);
+  if (kind === 'ProviderNetwork')
+    return world
+      .list(subnetsOfProviderNetwork, name)
+      .filter((subnet) => vlanOf(world.get('Subnet', subnet)!.spec) === vlan);
+  const vpcs = kind === 'Nodes' ? world.derive(attachedVpcs, '') : [name];
+  return vpcs
+    .flatMap((vpc) => world.list(subnetsOfVpc, vpc))
+    .filter((each) => !isRouted(world, world.get('Subnet', each)));
+}
+
+/** Why a Subnet is not accepted; `undefined` when it is. */
+export const subnetFinding: Derivation<Inputs, Finding | undefined> = {
+  name: 'subnetFinding',
+  compute(world, name) {
+    const subnet = world.get('Subnet', name);
+    if (!subnet) return undefined;
+    return (
+      ownFault(world, subnet) ??
+      (isRouted(world, subnet) ? routedFinding(world, subnet, () => attachedClaims(world)) : undefined) ??
+      (isRouted(world, subnet) && !holdsRanges(subnet)
+        ? refusalFor(clashAmong(subnetClaims(subnet), otherPluginClaims(world)))
+        : undefined) ??
+      overlapOf(world, subnet) ??
+      (subnet.spec.default ? defaultFinding(world, subnet) : undefined) ??
+      attachmentFinding(world, subnet) ??
+      mtuFinding(world, subnet)
+    );
+  },
+};
+
+/** The ranges of the accepted Subnets that the nodes route to. */
+const attachedClaims = (world: World<Inputs>): readonly HeldClaim[] =>
+  world
+    .derive(attachedVpcs, '')
+    .flatMap((vpc) => world.list(subnetsOfVpc, vpc))
+    .map((name) => world.get('Subnet', name)!)
+    .filter((subnet) => !isRouted(world, subnet) && !world.derive(subnetFinding, subnet.meta.name))
+    .flatMap((subnet) => subnetClaims(subnet));
+
+/** What other kinds, and the nodes themselves, have in the way of new ranges of a Subnet. */
+function newRangeFinding(world: World<Inputs>, subnet: Inputs['Subnet'], wants: readonly Claim[]): Finding | undefined {
+  const { vpc } = subnet.spec;
+  if (vpc === undefined && !isRouted(world, subnet)) return undefined;
+  const ofPlatform = world.derive(heldOnNodes, 'platform').filter((held) => held.vpc !== vpc);
+  const clash = refusalFor(clashAmong(wants, [...otherPluginClaims(world), ...ofPlatform]));
+  if (clash) return clash;
+  if (vpc === undefined) return newRoutedFinding(world, wants, attachedClaims(world));
+  const nodes = world.derive(isAttached, vpc) ? wants : [];
+  return (
+    refusalFor(
+      firstClash(world, { kind: 'Subnet', router: { vpc, wants }, nodes, decided: decidedJoins(world, vpc) }),
+    ) ??
+    refusalFor(nodes.length === 0 ? undefined : clashAmong(nodes, world.derive(routedClaims, ''))) ??
+    // Nodes may be on the physical network of an External Subnet.
+    (isPhysical(subnet) ? undefined : hostNetworkFinding(world, nodes))
+  );
+}
+
+/** What a new Subnet would be refused for, if an accepted one asks for these ranges. */
+export function neighbourFinding(
+  world: World<Inputs>,
+  subnet: Inputs['Subnet'],
+  ranges: readonly Pick<Claim, 'text'>[],
+): Finding | undefined {
+  const wanted = subnetClaims(
+    subnet,
+    ranges.map(({ text }) => text),
+  );
+  const others = spacesOf(world, subnet)
+    .flatMap((space) => subnetsOfSpace(world, space))
+    .map((name) => world.get('Subnet', name)!)
+    .filter((other) => other !== subnet && (other.programmed || !world.derive(subnetFinding, other.meta.name)))
+    .flatMap((other) => subnetClaims(other, other.spec.cidrs));
+  return refusalFor(clashAmong(wanted, others)) ?? newRangeFinding(world, subnet, wanted);
+}
+
+/**
+ * The network of an accepted Subnet in an accepted Vpc, or of an accepted External Subnet; `undefined` for any other.
+ */
+export const subnetNetwork: Derivation<Inputs, SubnetNetwork | undefined> = {
+  name: 'subnetNetwork',
+  compute(world, name) {
+    const subnet = world.get('Subnet', name);
+    if (!subnet || world.derive(subnetFinding, name)) return undefined;
+    const { vpc } = subnet.spec;
+    if (vpc !== undefined && (!world.get('Vpc', vpc) || world.derive(vpcObstacle, vpc))) return undefined;
+    const foreign = subnet.spec.type === 'External' ? foreignRanges(world, name) : [];
+    const families = subnet.spec.cidrs.map((text) => subnetFamily(subnet.spec, text, foreign, subnet.earlierCidrs));
+    return {
+      name,
+      vpc,
+      families,
+      parts: partsOf(families, subnet.spec.pools),
+      routerMac: families[0] ? macOf(families[0].gateway) : '',
+      mtu: mtuOf(world, subnet),
+      dhcp: subnet.spec.dhcp.mode === 'Enabled',
+      ports: mostPorts[world.derive(usesVxlan, '') ? 'VXLAN' : 'Geneve'],
+      addressesPerNamespace: subnet.spec.limits?.addressesPerNamespace,
+    };
+  },
+};
+
+/**
+ * Ports of a logical switch besides the router's and that of its limits. With VXLAN on any node OVN has 12 instead of 24 bits for networks, and 11 instead of 15 for
+ * their ports, in the whole cluster (ovn-architecture(7), "Tunnel Encapsulations").
+ */
+export const mostPorts = { Geneve: 32_765, VXLAN: 2045 } as const;
+
+/** Whether any node uses VXLAN tunnels. */
+export const usesVxlan: Derivation<Inputs, boolean> = {
+  name: 'usesVxlan',
+  compute(world) {
+    const usual = configOf(world)?.spec.encapsulation;
+    // The agents refuse what their NodeNetworks ask for.
+    if (world.derive(hybridHasVxlanPort, '')) return usual === 'VXLAN';
+    const nodes = world.all('NodeNetwork').map((name) => world.get('NodeNetwork', name)?.spec.tunnel?.encapsulation);
+    return nodes.length === 0 ? usual === 'VXLAN' : nodes.some((own) => (own ?? usual) === 'VXLAN');
+  },
+};
+
+/** Logical switches and routers that OVN can connect with VXLAN; with Geneve there are 16 million. */
+const mostVxlanNetworks = 4095;
+
+/** The warning if the cluster has more networks than OVN can connect; else empty. */
+export const networkShortage: Derivation<Inputs, string> = {
+  name: 'networkShortage',
+  compute(world) {
+    if (!world.derive(usesVxlan, '')) return '';
+    // A Vpc has a router, and with a nodeAttachment a switch for the nodes; a Gateway has a router.
+    const vpcs = world.all('Vpc').length + world.derive(attachedVpcs, '').length;
+    const count = world.all('Subnet').length + vpcs + world.all('Gateway').length;
+    if (count <= mostVxlanNetworks) return '';
+    return `Subnets, Vpcs and Gateways need ${count} OVN networks. With VXLAN tunnels on any node there can be ${mostVxlanNetworks}, and the latest don't work. Use Geneve on all nodes (NetworkConfig spec.encapsulation, NodeNetwork spec.tunnel.encapsulation), or delete some.`;
+  },
+};
+
+/** Names of the accepted Subnets of a Vpc, sorted. */
+export const acceptedSubnetsOf: Derivation<Inputs, readonly string[]> = {
+  name: 'acceptedSubnetsOf',
+  compute: (world, vpc) =>
+    world.list(subnetsOfVpc, vpc).filter((name) => world.derive(subnetNetwork, name) !== undefined),
+};
+
+/** The Subnets with `default: true` that serve what no selector serves, by priority. The first in precedence decides their Vpc. */
+export const defaultSubnets: Derivation<Inputs, readonly string[]> = {
+  name: 'defaultSubnets',
+  compute(world) {
+    const all = world
+      .all('Subnet')
+      .map((name) => world.get('Subnet', name)!)
+      .filter((subnet) => subnet.spec.default && !ownFault(world, subnet))
+      .filter((subnet) => !overlapOf(world, subnet))
+      .sort(precedes);
+    return all
+      .filter(({ spec }) => spec.vpc === all[0]?.spec.vpc)
+      .filter((subnet, _, ofVpc) => ofVpc.find(({ spec }) => spec.priority === subnet.spec.priority) === subnet)
+      .sort((a, b) => a.spec.priority - b.spec.priority)
+      .map(({ meta }) => meta.name);
+  },
+};
+
+/** A priority that no default Subnet has: behind them all, if there is room. */
+export function freeDefaultPriority(world: World<Inputs>): number {
+  const taken = world.derive(defaultSubnets, '').map((name) => world.get('Subnet', name)!.spec.priority);
+  let priority = Math.min((taken.at(-1) ?? 0) + 1, lastPriority);
+  while (taken.includes(priority)) priority--;
+  return priority;
+}
+
+const lastPriority = 1000;
+
+/** The smallest `spec.mtu` of a Subnet, and that of IPv6. */
+const leastMtu = 1280;
+
+/** The tunnels' room for pods' packets: the smallest of all nodes, in bytes. Below {@link leastMtu} the word of one node is not enough. */
+export const tunnelMtu: Derivation<Inputs, number | undefined> = {
+  name: 'tunnelMtu',
+  compute(world) {
+    const all = world.all('NodeNetwork').flatMap((name) => world.get('NodeNetwork', name)?.tunnelMtu ?? []);
+    const [smallest, second] = all.sort((a, b) => a - b);
+    return smallest !== undefined && smallest < leastMtu ? (second ?? smallest) : smallest;
+  },
+};
+
+/** Which family of the Subnet an address belongs to. */
+export function familyFor(network: SubnetNetwork, address: Address): SubnetFamily | undefined {
+  return network.families.find(({ cidr }) => contains(cidr, address));
+}
+
+/** Findings of one address space: everything that overlaps something that goes before it. */
+const rangeFindings: Derivation<Inputs, ReadonlyMap<string, Finding>, Space> = {
+  name: 'rangeFindings',
+  compute(world, ...space) {
+    const findings = new Map<string, Finding>();
+    const taken = new DisjointRanges<HeldClaim>();
+    const subnets = subnetsOfSpace(world, space).map((name) => world.get('Subnet', name)!);
+    const holds = space[0] === 'ProviderNetwork' ? holdsRanges : holdsInVpc;
+    // A wider range is in force once it is in the status. Until then nothing new may take it.
+    const growing = subnets.flatMap((each) =>
+      each.accepted && each.growth && !each.growth.refused ? subnetClaims(each, each.growth.cidrs) : [],
+    );
+    const inOrder = subnets
+      .filter((each) => holds(each) || !ownFault(world, each))
+      .sort(
+        (a, b) =>
+          Number(holds(b)) - Number(holds(a)) ||
+          Number(isRestoredLoser(a)) - Number(isRestoredLoser(b)) ||
+          precedes(a, b),
+      );
+    for (const subnet of inOrder) {
+      const wanted = subnetClaims(subnet, subnet.spec.cidrs);
+      // What is held stays when a node arrives in its range, or the Services' range changes; newcomers keep away.
+      const conflict =
+        (holds(subnet) || space[0] === 'ProviderNetwork' ? undefined : newRangeFinding(world, subnet, wanted)) ??
+        (growing.length === 0 || isInForce(world, subnet) ? undefined : refusalFor(clashAmong(wanted, growing))) ??
+        wanted.flatMap((want) => {
+          const held = taken.overlapping(want.range);
+          return refusalFor(held && { want, held }) ?? [];
+        })[0];
+      if (conflict) findings.set(subnet.meta.name, conflict);
+      else if (!holds(subnet) && isRestoredLoser(subnet)) findings.set(subnet.meta.name, refusedInBackup(subnet));
+      else for (const want of wanted) taken.add(want);
+    }
+    return findings;
+  },
+};
+
+/** The winner of the conflict may be restored later than the loser. */
+const refusedInBackup = ({ meta }: Inputs['Subnet']): Finding => ({
+  reason: 'RefusedInBackup',
+  message: `This is a copy of a Subnet whose ranges belonged to another object. If that object will not be restored, remove the annotation: kubectl annotate vsub ${meta.name} ${backupAnnotation}-`,
+});
+
+/** The kinds whose translation depends on how far they are programmed, see {@link isInForce}. */
+export const kindsThatReadTheirState: readonly string[] = ['Subnet'];
+
+/** Its rows may be in the database before its status says so. */
+const isInForce = (world: World<Inputs>, { accepted, meta }: Inputs['Subnet']): boolean =>
+  accepted || world.get('Programming', `Subnet/${meta.name}`)?.state === 'programmed';
+
+/** What is wrong with a Subnet, whatever other Subnets there are. */
+const ownFault = (world: World<Inputs>, subnet: Inputs['Subnet']): Finding | undefined =>
+  invalid(subnet) ?? refusalOf(world, 'Subnet', subnet);
+
+/** What an API server with our CRD refuses; an older CRD, or validation switched off, may let it through. */
+function invalid({ spec }: Inputs['Subnet']): Finding | undefined {
+  const finding = (message: string): Finding => ({ reason: 'Invalid', message });
+  if (spec.type === 'Unmanaged')
+    return spec.cidrs.length > 0 || spec.vpc !== undefined || spec.default || spec.namespaceSelector
+      ? finding('Type Unmanaged has no cidrs, vpc, default or namespaceSelector. Recreate the Subnet without them.')
+      : undefined;
+  const cidrs = spec.cidrs.map((text) => ({ text, cidr: parseCidr(text) }));
+  for (const { text, cidr } of cidrs) {
+    if (!cidr) return finding(`spec.cidrs: ${text} is not a CIDR. Use a form such as 10.0.0.0/24 or fd00::/64.`);
+    if (formatCidr(cidr) !== text)
+      return finding(`spec.cidrs: ${text} is not in canonical form. Write ${formatCidr(cidr)}.`);
+  }
+  if (spec.type !== 'External' && spec.vpc === undefined) return finding('spec.vpc is required for type Overlay.');
+  if ((spec.type === 'External') !== (spec.physical !== undefined))
+    return finding('spec.physical is required for type External and not allowed for type Overlay.');
+  if (cidrs.length === 0 || new Set(cidrs.map(({ cidr }) => cidr?.family)).size !== cidrs.length)
+    return finding('spec.cidrs: use one CIDR, or one of each family.');
+  for (const gateway of spec.gateways ?? []) {
+    const address = parseAddress(gateway);
+    if (!address || !cidrs.some(({ cidr }) => cidr && contains(cidr, address)))
+      return finding(`spec.gateways: ${gateway} is in none of the cidrs. Use an address inside them.`);
+  }
+  for (const [field, ranges] of [
+    ['excludes', spec.excludes ?? []],
+    ['pools', (spec.pools ?? []).flatMap((pool) => pool.ranges)],
+  ] as const) {
+    const bad = ranges.find((text) => !parseEitherWay(text));
+    if (bad !== undefined)
+      return finding(
+        `spec.${field}: ${bad} is not an address or range. Use a form such as 10.0.0.5 or 10.0.0.5-10.0.0.9.`,
+      );
+  }
+  return undefined;
+}
+
+function defaultFinding(world: World<Inputs>, { meta, spec }: Inputs['Subnet']): Finding | undefined {
+  const winners = world.derive(defaultSubnets, '');
+  if (winners[0] === undefined || winners.includes(meta.name)) return undefined;
+  const isBeside = world.get('Subnet', winners[0])?.spec.vpc === spec.vpc;
+  const cure = isBeside
+    ? `Write priority: ${freeDefaultPriority(world)} to use both, or remove default: true from this one.`
+    : 'Remove default: true from this one, or from all those of the other Vpc.';
+  return {
+    reason: 'DefaultExists',
+    message: `subnets.subnetes.io ${winners[0]} is already the default Subnet. ${cure}`,
+  };
+}
+
+/** Pods that leave through their nodes can keep their own addresses only if the nodes have routes into the Vpc. */
+function attachmentFinding(world: World<Inputs>, { spec }: Inputs['Subnet']): Finding | undefined {
+  const vpc = spec.vpc === undefined ? undefined : world.get('Vpc', spec.vpc);
+  if (spec.egress.mode !== 'Distributed' || !vpc) return undefined;
+  const { name } = vpc.meta;
+  if (world.derive(hasNodePorts, name) || world.derive(vpcObstacle, name)) return undefined;
+  if (vpc.spec.nodeAttachment)
+    return {
+      reason: 'NotAttached',
+      refs: [`Vpc/${name}`],
+      message: `egress.mode Distributed needs a nodeAttachment, and that of Vpc ${name} is not accepted. See kubectl describe vpc ${name}`,
+    };
+  if (spec.egress.snat === 'Enabled' && !spec.egress.snatExceptions) return undefined;
+  const field = spec.egress.snatExceptions ? 'egress.snatExceptions' : 'egress.snat: Disabled';
+  return {
+    reason: 'NotAttached',
+    refs: [`Vpc/${name}`],
+    message: `egress.mode Distributed without SNAT needs a nodeAttachment, and Vpc ${name} has none. Add ${freeAttachment(world, name)} to the Vpc, or remove ${field}.`,
+  };
+}
+
+/** What is programmed keeps its MTU: a new node with a small one must not take away what works. */
+function mtuFinding(world: World<Inputs>, subnet: Inputs['Subnet']): Finding | undefined {
+  const room = world.derive(tunnelMtu, '');
+  const { mtu } = subnet.spec;
+  if (subnet.spec.physical) return undefined;
+  if (mtu === undefined || room === undefined || mtu <= room || (subnet.accepted && subnet.mtuInForce === mtu))
+    return undefined;
+  return {
+    reason: 'MTUTooLarge',
+    message: `spec.mtu: ${mtu} is too large for the tunnels between the nodes. Use ${room} or less, or remove the field.`,
+  };
+}
+
+function mtuOf(world: World<Inputs>, subnet: Inputs['Subnet']): number {
+  if (subnet.spec.mtu !== undefined) return subnet.spec.mtu;
+  if (hasPhysicalPorts(subnet))
+    return world.get('ProviderNetwork', subnet.spec.physical?.providerNetwork ?? '')?.spec.mtu ?? ethernetMtu;
+  const config = configOf(world)?.spec;
+  const configured = config?.mtu === undefined ? [] : [config.mtu - tunnelOverhead[config.encapsulation].ipv4];
+  const rooms = [...configured, ...[world.derive(tunnelMtu, '')].filter((room) => room !== undefined)];
+  return rooms.length > 0 ? Math.min(...rooms) : fallbackMtu;
+}
+
+/** The smallest MTU of a Vpc's overlay Subnets, in bytes; `undefined` when it has none. */
+export const smallestMtuIn: Derivation<Inputs, number | undefined> = {
+  name: 'smallestMtuIn',
+  compute(world, vpc) {
+    const all = world
+      .derive(acceptedSubnetsOf, vpc)
+      .filter((name) => !isPhysical(world.get('Subnet', name)))
+      .flatMap((name) => world.derive(subnetNetwork, name)?.mtu ?? []);
+    return all.length === 0 ? undefined : Math.min(...all);
+  },
+};
+
+/** Gateways of a Subnet in text, in the order of its CIDRs. */
+export function gatewaysOf(network: SubnetNetwork): readonly string[] {
+  return network.families.map(({ gateway }) => formatAddress(gateway));
+}
