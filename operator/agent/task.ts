@@ -1,4 +1,4 @@
-/** What is a protocol and not a state is a task. Each gets the core of the agent, subscribes to what it needs, and is listed in tasks/index.ts. */
+/** A task exchanges messages, such as CNI requests. The kernel's reconciler maintains state. Each gets the core of the agent, subscribes to what it needs, and is listed in tasks/index.ts. */
 
 import type { KubeClient } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';

@@ -1,7 +1,7 @@
-/** Errors of the command line: what a person can cure is a sentence, never a stack. */
+/** Errors of the command line: what a person can fix is a sentence, never a stack. */
 import { KubeconfigError, KubeError } from '../../src/kube/errors.ts';
 
-/** Something that the person at the command line can cure; the message says how. */
+/** Something that the person at the command line can fix; the message says how. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
 }

@@ -38,7 +38,7 @@ export function bundledOvn(settings: BundledOvnSettings, install: InstallSetting
 /**
  * What takes the bundled OVN off the nodes, after the product's own removal. Apply it, wait until its pods run, delete the objects of
  * {@link bundledOvn}, wait until the pods are Ready, and delete it. Its pods must run first: without Open vSwitch a node with the userspace
- * datapath has no network until they have given the network card its addresses back.
+ * datapath has no network until they have given the NIC its addresses back.
  */
 export function bundledOvnRemoval(
   settings: BundledOvnSettings,

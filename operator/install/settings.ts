@@ -35,7 +35,7 @@ export interface BundledOvnSettings {
   readonly electionTimerSeconds?: number;
   /**
    * What forwards the packets. `Kernel` needs the module openvswitch. `Userspace` is ovs-vswitchd itself, for kernels without it: slower,
-   * and the node's network card becomes a port of the bridge br-phy, which gets its addresses. Default: `Kernel`.
+   * and the node's NIC becomes a port of the bridge br-phy, which gets its addresses. Default: `Kernel`.
    */
   readonly datapath?: 'Kernel' | 'Userspace';
 }

@@ -1,4 +1,4 @@
-/** The front door of `operator/process`: what every program of ours needs to be one. */
+/** The exports of `operator/process`: what every program of ours needs to be one. */
 export { commonFlags, databaseFlags, type Flags, type FlagsPlace, nodeFlags, readFlags } from './flags.ts';
 export { type Check, type HealthOptions, HealthServer } from './health.ts';
 export { createLog, type LogOptions } from './log.ts';

@@ -123,7 +123,7 @@ export function partStep(world: World<Inputs>, kind: PartKind, name: string): Pa
   if (wanted) return changeOf(world, wanted);
   if (!claim?.granted || !world.get('VpcClass', claim.granted.class)) return undefined;
   if (kind !== 'Subnet' || !isSubnetUsed(world, name)) return 'delete';
-  // The entry was removed. The class still limits the pods that are left, and can close their way out.
+  // The entry was removed. The class still limits the pods that are left, and can close their egress path.
   const { spec, growth } = world.get('Subnet', name)!;
   const offer = world.get('VpcClass', claim.granted.class)!.spec;
   const closed = !offer.gateway && spec.egress.mode === 'Centralized' && { egress: {} };

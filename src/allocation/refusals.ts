@@ -1,4 +1,4 @@
-/** Why an IP gets no address, with the cure. */
+/** Why an IP gets no address, with the fix. */
 
 import type { Finding } from '../model/verdict.ts';
 import { type Family, familyName } from '../net/address.ts';
@@ -79,7 +79,7 @@ export function roomExhausted({ name }: SubnetNetwork, namespace: string, { node
   return { reason: 'SubnetExhausted', refs: [`Subnet/${name}`], message };
 }
 
-/** A Subnet of a claim is full, which its team can cure. */
+/** A Subnet of a claim is full, which its team can fix. */
 export const claimExhausted = ({ name }: SubnetNetwork, claim: string): Refusal => ({
   reason: 'SubnetExhausted',
   refs: [`Subnet/${name}`],

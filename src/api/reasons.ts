@@ -1,5 +1,5 @@
 /**
- * Every reason that a condition can have, with its meaning and its cure. The field reference prints this table, and code that uses a
+ * Every reason that a condition can have, with its meaning and its fix. The field reference prints this table, and code that uses a
  * reason that is not listed here does not compile. It is long because it is one table.
  */
 import type { KindName } from './generated/kinds.ts';
@@ -21,7 +21,7 @@ type Trait =
   | 'mayBeElsewhere'
   /** The object is Ready, and does less than its spec says. */
   | 'withoutEffect'
-  /** Its messages may end without advice, so `subnetes why` adds the cure of this table. */
+  /** Its messages may end without advice, so `subnetes why` adds the fix of this table. */
   | 'needsCure'
   /** A new object has it for a moment, while the objects that it names are being created. */
   | 'starting'

@@ -213,7 +213,7 @@ function violation(error: ValidatorError): Found {
       return {
         ...known,
         wantedType: String(params.type),
-        message: `has the wrong type: write ${typeCures[String(params.type)] ?? String(params.type)}`,
+        message: `has the wrong type: write ${typeFixes[String(params.type)] ?? String(params.type)}`,
       };
     case 'uniqueItems':
       return { ...known, message: 'holds an entry twice: remove one' };
@@ -233,7 +233,7 @@ function violation(error: ValidatorError): Found {
 }
 
 /** What to write instead of a value of another type. */
-export const typeCures: Readonly<Record<string, string>> = {
+export const typeFixes: Readonly<Record<string, string>> = {
   object: 'an object, in the form {field: value}',
   array: 'a list, for example [a, b]',
   string: 'text, in quotes if it looks like a number, a date or yes and no',

@@ -13,7 +13,7 @@ import { listedIn } from '../preview/assumed-services.ts';
 import { type Mention, mentionsIn } from '../preview/plan/reach-probes.ts';
 import { partyPodOf } from '../preview/policy-verdict.ts';
 import type { Simulation } from '../preview/simulation.ts';
-import { hasNodePorts } from '../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../topology/join-network/join-network.ts';
 import { peersOf } from '../topology/peerings/peerings.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { servingNamespace } from '../topology/subnets/subnet-selection.ts';
@@ -45,7 +45,7 @@ export function entryFindings(
 /** The Vpc of a namespace's pods, if nodes have no route into it. */
 function privateVpcOf({ world }: Simulation, namespace: string) {
   const name = world.get('Subnet', world.derive(servingNamespace, namespace)[0] ?? '')?.spec.vpc;
-  return name === undefined || world.derive(hasNodePorts, name) ? undefined : world.get('Vpc', name);
+  return name === undefined || world.derive(isAttachedToNodes, name) ? undefined : world.get('Vpc', name);
 }
 
 /** The names of the Services to which an Ingress or a route of the Gateway API leads. */
@@ -66,7 +66,7 @@ function* unsharedBackends(simulation: Simulation, object: ManifestObject): Iter
   const vpc = backends.length > 0 ? privateVpcOf(simulation, namespace) : undefined;
   if (!vpc || world.derive(peersOf, vpc.meta.name).some((peer) => peer.vpc === defaultName)) return;
   const requested = (field: ServiceList) => requestedServices(world, vpc.meta.name, field);
-  // The Service of another way in may be that of an ingress controller inside the Vpc.
+  // The Service of another entry point may be that of an ingress controller inside the Vpc.
   const ways = [
     ...requested('exposedServices').filter((key) => world.get('Service', key)?.type !== 'ClusterIP'),
     ...world

@@ -36,7 +36,7 @@ export function readyFault(cluster: KnownCluster, id: string): Fault | undefined
   // Kubernetes' own kinds may have no such condition, and manifests have no status.
   if (!ready && !('status' in object && Object.hasOwn(kinds, object.kind))) return undefined;
   const { reason = notReported.reason, message = notReported.message } = ready ?? {};
-  return { reason, message: withCure(reason, message) };
+  return { reason, message: withFix(reason, message) };
 }
 
 /** The fault that Ready would name if it did not say that the object is being deleted. */
@@ -44,12 +44,12 @@ export function faultBehindDeletion(cluster: KnownCluster, id: string): Fault | 
   const fault = ['Accepted', 'ResolvedRefs', 'Programmed']
     .flatMap((type) => conditionOf(cluster, id, type) ?? [])
     .find(({ status }) => status !== 'True');
-  return fault && { reason: fault.reason, message: withCure(fault.reason, fault.message) };
+  return fault && { reason: fault.reason, message: withFix(fault.reason, fault.message) };
 }
 
-/** A condition's message, followed by the general cure of its reason if such messages have none of their own. */
-export function withCure(reason: string, message: string): string {
-  const cure = reasonEntry(reason)?.cure ?? '';
-  if (message === '') return cure;
-  return hasTrait(reason, 'needsCure') ? `${message.replace(/[.\s]*$/, '.')} ${cure}` : message;
+/** A condition's message, followed by the general fix of its reason if such messages have none of their own. */
+export function withFix(reason: string, message: string): string {
+  const fix = reasonEntry(reason)?.cure ?? '';
+  if (message === '') return fix;
+  return hasTrait(reason, 'needsCure') ? `${message.replace(/[.\s]*$/, '.')} ${fix}` : message;
 }

@@ -13,7 +13,7 @@ export interface SelectingService {
 }
 
 /**
- * The cause and its cure; `undefined` if the pods show none.
+ * The cause and its fix; `undefined` if the pods show none.
  * @param pods all of the Service's namespace
  */
 export function serviceMistake(

@@ -13,7 +13,7 @@ import type { World } from '../store/store.ts';
 import { presentPodKey } from '../topology/addressing/ip.ts';
 import { domainNames, learnedAddresses } from '../topology/names/learned-addresses.ts';
 import { ipIsolatedBy } from '../topology/policies/pod-set-members.ts';
-import { doorAddresses, exposedAtNodePort, serviceWithNodePort } from '../topology/services/node-doors.ts';
+import { entryPointAddresses, exposedAtNodePort, serviceWithNodePort } from '../topology/services/node-entry-points.ts';
 import { addressesOfService } from '../topology/services/services.ts';
 
 /** A connection as one of its ends saw it. */
@@ -203,7 +203,7 @@ export class Naming {
   }
 
   #nodePort(vpc: string, address: string, protocol: string, port = 0): string | undefined {
-    const node = this.#world.derive(doorAddresses, vpc).get(address);
+    const node = this.#world.derive(entryPointAddresses, vpc).get(address);
     return node
       ? serviceWithNodePort(this.#world, node.family, protocol, port)
       : exposedAtNodePort(this.#world, vpc, undefined, { address, protocol, port });

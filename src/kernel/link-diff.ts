@@ -118,8 +118,8 @@ function linkSteps(link: Link, { links, routes }: SeenNetwork): readonly (IpStep
   const { name, mac, mtu, addresses, flags = [], mayBeDown, createdBy } = link;
   const seen = links.get(name);
   if (!seen) {
-    const cure = createdBy === undefined ? '' : ` Check that ${createdBy} runs.`;
-    return [{ object: link, problem: `Interface ${name} does not exist.${cure}` }];
+    const fix = createdBy === undefined ? '' : ` Check that ${createdBy} runs.`;
+    return [{ object: link, problem: `Interface ${name} does not exist.${fix}` }];
   }
   const set = ['link', 'set', 'dev', name];
   const commands = [

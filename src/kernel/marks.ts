@@ -14,10 +14,10 @@ export const isOurRoutingTable = (table: string | number | undefined): boolean =
 export const isOurTable = (name: string): boolean => /^subnetes(-|$)/.test(name);
 
 /** How the names of the node's ends of a node link begin; a number follows. */
-export const linkDevicePrefixes = { port: 'vpcport', cable: 'vpclink' } as const;
+export const linkDevicePrefixes = { port: 'vpcport', veth: 'vpclink' } as const;
 
-/** The cable's prefix beside another plugin. Calico takes the newest interface with a global address for the node's own, unless it is named cni…. */
-export const cniCablePrefix = 'cnivpc';
+/** The veth pair's prefix beside another plugin. Calico takes the newest interface with a global address for the node's own, unless it is named cni…. */
+export const cniVethPrefix = 'cnivpc';
 
 /** Whether an interface of the node is an end of one of the agent's veth pairs: those of node links. */
 export const isLinkDevice = (name: string): boolean => /^(vpcport|vpclink|cnivpc)[0-9]+$/.test(name);

@@ -12,7 +12,7 @@ export const set = (elements: readonly string[]): string => `{ ${elements.join('
 export const quoted = (names: readonly string[]): string => set(names.map((name) => `"${name}"`));
 
 /** The node's ends of all node links. */
-export const cables = `"${linkDevicePrefixes.cable}*"`;
+export const veths = `"${linkDevicePrefixes.veth}*"`;
 
 /** A chain; one without a hook is only jumped to. */
 export const chain = (name: string, hook: string | undefined, rules: readonly string[]): readonly string[] => [

@@ -8,10 +8,10 @@
 import { bothFamilies } from '../net/address.ts';
 import type { IpCommand } from './batch.ts';
 import { type AddressJson, isInMainTable, mtuOf, type RouteJson, type ShownDevice } from './listings.ts';
-import type { CardAddress, CardRoute } from './objects.ts';
+import type { NicAddress, NicRoute } from './objects.ts';
 
-/** What is found of a card or a bridge. */
-export interface Card {
+/** What is found of a NIC or a bridge. */
+export interface Nic {
   readonly index: number;
   readonly mac: string;
   /** In bytes. */
@@ -21,12 +21,12 @@ export interface Card {
   readonly carrier: boolean;
   /** The kernel's bridge or bond that it is a member of. */
   readonly master: string | undefined;
-  readonly addresses: readonly CardAddress[];
-  readonly routes: readonly CardRoute[];
+  readonly addresses: readonly NicAddress[];
+  readonly routes: readonly NicRoute[];
 }
 
 /** What a move needs to know of an interface. */
-export function cardOf({ link, routes }: ShownDevice): Card {
+export function nicOf({ link, routes }: ShownDevice): Nic {
   const addresses = (link.addr_info ?? []).filter(({ scope, temporary }) => scope === 'global' && !temporary);
   const made = new Set(addresses.flatMap(({ noprefixroute, local }) => (noprefixroute ? [local] : [])));
   return {
@@ -49,9 +49,9 @@ export function cardOf({ link, routes }: ShownDevice): Card {
 /** What must be done so that an interface is up and has addresses and routes. Routes that another interface has go over to it. */
 export function bringUp(
   device: string,
-  seen: Card,
-  addresses: readonly CardAddress[],
-  routes: readonly CardRoute[],
+  seen: Nic,
+  addresses: readonly NicAddress[],
+  routes: readonly NicRoute[],
 ): readonly IpCommand[] {
   const has = new Set(seen.addresses.map(({ cidr }) => cidr));
   const known = new Set(seen.routes.map(identity));
@@ -67,7 +67,7 @@ export function bringUp(
 }
 
 /** What must be done so that an interface no longer has these addresses: its routes to their networks go with them. */
-export function takeAway(device: string, seen: Card, addresses: readonly CardAddress[]): readonly IpCommand[] {
+export function takeAway(device: string, seen: Nic, addresses: readonly NicAddress[]): readonly IpCommand[] {
   const gone = new Set(addresses.map(({ cidr }) => cidr));
   // Backwards: with the first address of a network the kernel may take away the others of that network.
   return seen.addresses
@@ -76,10 +76,10 @@ export function takeAway(device: string, seen: Card, addresses: readonly CardAdd
     .map(({ cidr }) => ['address', 'delete', cidr, 'dev', device]);
 }
 
-/** What two looks at a card saw, together: addresses and routes of the first, and what the second has beside them. */
-export function merged<T extends { readonly addresses: readonly CardAddress[]; readonly routes: readonly CardRoute[] }>(
+/** What two looks at a NIC saw, together: addresses and routes of the first, and what the second has beside them. */
+export function merged<T extends { readonly addresses: readonly NicAddress[]; readonly routes: readonly NicRoute[] }>(
   first: T,
-  second: Card,
+  second: Nic,
 ): T {
   const cidrs = new Set(first.addresses.map(({ cidr }) => cidr));
   const routes = new Set(first.routes.map(identity));
@@ -90,7 +90,7 @@ export function merged<T extends { readonly addresses: readonly CardAddress[]; r
   };
 }
 
-function words({ cidr, broadcast, peer, noRoute }: CardAddress, device: string): IpCommand {
+function words({ cidr, broadcast, peer, noRoute }: NicAddress, device: string): IpCommand {
   const [local = '', length = ''] = cidr.split('/');
   return [
     ...(peer === undefined ? [cidr] : [local, 'peer', `${peer}/${length}`]),
@@ -101,7 +101,7 @@ function words({ cidr, broadcast, peer, noRoute }: CardAddress, device: string):
   ];
 }
 
-function replaceRoute(route: CardRoute, device: string): IpCommand {
+function replaceRoute(route: NicRoute, device: string): IpCommand {
   const { family, destination, gateway, source, metric, protocol, scope, onlink, mtu } = route;
   const sameFamily = gateway?.includes(':') === (family === 'ipv6');
   return [
@@ -118,11 +118,11 @@ function replaceRoute(route: CardRoute, device: string): IpCommand {
 }
 
 /** Two routes of one identity are one route to the kernel, whatever interface they go through. */
-function identity({ family, destination, gateway, metric = family === 'ipv6' ? 1024 : 0 }: CardRoute): string {
+function identity({ family, destination, gateway, metric = family === 'ipv6' ? 1024 : 0 }: NicRoute): string {
   return `${family} ${destination} ${gateway ?? ''} ${metric}`;
 }
 
-function addressOf({ local, prefixlen, broadcast, address, noprefixroute, dynamic }: AddressJson): CardAddress {
+function addressOf({ local, prefixlen, broadcast, address, noprefixroute, dynamic }: AddressJson): NicAddress {
   return {
     cidr: `${local}/${prefixlen}`,
     ...(broadcast === undefined ? {} : { broadcast }),
@@ -132,7 +132,7 @@ function addressOf({ local, prefixlen, broadcast, address, noprefixroute, dynami
   };
 }
 
-function routeOf(family: CardRoute['family'], route: RouteJson): CardRoute {
+function routeOf(family: NicRoute['family'], route: RouteJson): NicRoute {
   const { dst = '', gateway = route.via?.host, prefsrc, metric, protocol, scope, flags = [] } = route;
   const mtu = mtuOf(route);
   return {

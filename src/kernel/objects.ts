@@ -92,7 +92,7 @@ export interface Route extends Placed {
 }
 
 /** An address of a NIC, as `ip address` takes it. */
-export interface CardAddress {
+export interface NicAddress {
   /** With prefix length. */
   readonly cidr: string;
   readonly broadcast?: string;
@@ -104,7 +104,7 @@ export interface CardAddress {
 }
 
 /** A route through a NIC, in the main table. */
-export interface CardRoute {
+export interface NicRoute {
   readonly family: 'ipv4' | 'ipv6';
   /** A network, an address, or `default`. */
   readonly destination: string;
@@ -124,8 +124,8 @@ export interface NicAddresses {
   readonly kind: 'NicAddresses';
   readonly nic: string;
   readonly bridge: string;
-  readonly addresses: readonly CardAddress[];
-  readonly routes: readonly CardRoute[];
+  readonly addresses: readonly NicAddress[];
+  readonly routes: readonly NicRoute[];
   readonly in?: never;
 }
 

@@ -93,6 +93,6 @@ export function diffTunnelRoutes(object: TunnelRoutes | undefined, seen: SeenNet
   return steps;
 }
 
-/** A failure of the kernel, with its cure if the module is missing. */
+/** A failure of the kernel, with its fix if the module is missing. */
 export const wireGuardNote = (problem: string): string =>
   /Unknown device type|not supported/.test(problem) ? `${problem} Install the kernel module wireguard.` : problem;

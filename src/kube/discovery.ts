@@ -29,7 +29,7 @@ async function discover(read: ReadPath, path: string): Promise<Discovered> {
   }
 }
 
-/** Cause and cure if the kind is installed, but in no version that this release reads. */
+/** Cause and fix if the kind is installed, but in no version that this release reads. */
 export function versionMismatch(type: ResourceType, served: readonly string[]): string | undefined {
   const { readableVersions = [type.version] } = type;
   if (served.length === 0 || served.some((version) => readableVersions.includes(version))) return undefined;

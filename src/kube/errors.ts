@@ -156,7 +156,7 @@ function defaultReason(status: number): string {
   }
 }
 
-/** A mistake in a kubeconfig, or a failure of its credential plugin. The message names the cure. */
+/** A mistake in a kubeconfig, or a failure of its credential plugin. The message names the fix. */
 export class KubeconfigError extends Error {
   override readonly name = 'KubeconfigError';
 }

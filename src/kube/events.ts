@@ -35,7 +35,7 @@ export interface RecordedEvent {
   readonly reason: string;
   /** What was done or attempted, in UpperCamelCase; at most 128 characters. */
   readonly action: string;
-  /** What a person reads: the names involved and the cure; cut to 1024 bytes. */
+  /** What a person reads: the names involved and the fix; cut to 1024 bytes. */
   readonly note: string;
 }
 

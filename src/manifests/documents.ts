@@ -77,11 +77,11 @@ export function readManifest(file: string, text: string, tick?: Tick): ManifestF
       ignored.push({ place: at(base + again), message });
     }
     if (document.ignored !== undefined) {
-      const cure =
+      const fix =
         text[base + document.ignored - 1] === '\r'
           ? 'save the file with Unix line ends'
           : 'correct the indentation, or put a line of --- before it';
-      const message = `kubectl ignores the rest of this document: ${cure}`;
+      const message = `kubectl ignores the rest of this document: ${fix}`;
       ignored.push({ place: at(base + document.ignored), message });
     }
     for (const { item, path } of document.value === null ? [] : itemsOf(document.value, [])) {

@@ -55,8 +55,8 @@ export function notEnforced(object: ManifestObject): string | undefined {
   const group = groupOf(object);
   const plugin = plugins.get(group);
   if (knownKind(object) || (plugin === undefined && !isPolicy(object.kind))) return undefined;
-  const cure = plugin
+  const fix = plugin
     ? `convert it with "subnetes migrate ${plugin}"`
     : 'write a NetworkPolicy of networking.k8s.io, or a ClusterNetworkPolicy';
-  return `Subnetes does not enforce ${object.kind} of ${group}: ${cure}`;
+  return `Subnetes does not enforce ${object.kind} of ${group}: ${fix}`;
 }

@@ -6,7 +6,7 @@ import type { Tick } from '../manifests/tick.ts';
 import type { Inputs } from '../model/facts.ts';
 import { type PodFacts, podFacts } from '../model/kubernetes/kubernetes.ts';
 import type { PodSetFacts } from '../model/policies/pod-sets.ts';
-import { servedBy } from '../preview/doors.ts';
+import { servedBy } from '../preview/entry-points.ts';
 import { type Judge, type Reach, type ReachChange, reachChanges } from '../preview/plan/reach.ts';
 import { addressIn, addressProbes, type Member, membersBySet, standIns } from '../preview/plan/reach-probes.ts';
 import { policyVerdict } from '../preview/policy-verdict.ts';
@@ -82,7 +82,7 @@ export function effectOf(migration: Migration, kept: readonly ManifestObject[], 
     tick,
     onChange: (was, is) => changed.add(was, is),
   });
-  const atNodePorts = workloads.flatMap((each) => lostDoors(each, before, after, around, changed));
+  const atNodePorts = workloads.flatMap((each) => lostEntryPoints(each, before, after, around, changed));
   const isAnyLeftOut = migration.sources.some(
     ({ kind, account }) =>
       /Policy$|SecurityGroup/.test(kind) && account.remainders.some((each) => each.closes && !each.converted),
@@ -163,7 +163,7 @@ function withStandIns(
 }
 
 /** Clients of node ports came with their own addresses or with a node's. Now they come from the end of the join network. */
-function lostDoors(
+function lostEntryPoints(
   { name, pod, facts }: Workload,
   before: Judge,
   after: ReturnType<typeof observe>,

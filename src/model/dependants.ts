@@ -45,7 +45,7 @@ export const dependantsOfGateway = (world: World<Inputs>, gateway: string) => ({
   ips: world.list(ipsByGateway, gateway),
 });
 
-/** A Subnet may be in force with another way out, while the edit that names the Gateway is not. */
+/** A Subnet may be in force with another egress path, while the edit that names the Gateway is not. */
 function mayLeaveThrough(world: World<Inputs>, name: string, gateway: string): boolean {
   const { spec, egressInForce } = world.get('Subnet', name)!;
   if (spec.vpc !== world.get('Gateway', gateway)?.spec.vpc) return false;

@@ -7,7 +7,7 @@ export const internalRanges = {
   /** The service link, the same in every Vpc: the router, then one address for each node. */
   serviceLink: { ipv4: '169.254.32.0/19', ipv6: 'fdc7:9b1e:5ad2:4::/64' },
   /** Between a node's network and its node links: a /30 and a /126 for each. */
-  nodeCables: { ipv4: '169.254.64.0/18', ipv6: 'fdc7:9b1e:5ad2:2::/64' },
+  nodeVeths: { ipv4: '169.254.64.0/18', ipv6: 'fdc7:9b1e:5ad2:2::/64' },
   /** The node link, the same in every Vpc. */
   nodeLink: { ipv4: '169.254.128.0/30', ipv6: 'fdc7:9b1e:5ad2:1::/126' },
   /** Between the routers of two Vpcs: a /30 and a /126 for each peering. */

@@ -12,9 +12,9 @@ function addressesAt(ranges: ByFamily, offset: number): ByFamily {
 }
 
 /** The two ends of the veth pair between the node and the link's network namespace. They are the same on every node. */
-export const cableOf = (number: number): { readonly node: ByFamily; readonly link: ByFamily } => ({
-  node: addressesAt(internalRanges.nodeCables, 4 * number + 1),
-  link: addressesAt(internalRanges.nodeCables, 4 * number + 2),
+export const vethOf = (number: number): { readonly node: ByFamily; readonly link: ByFamily } => ({
+  node: addressesAt(internalRanges.nodeVeths, 4 * number + 1),
+  link: addressesAt(internalRanges.nodeVeths, 4 * number + 2),
 });
 
 /** The SNAT addresses of a Gateway with `external.nodeAddress`. No two Gateways share one, because agents end connections by this address. */

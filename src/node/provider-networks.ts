@@ -48,15 +48,15 @@ function providerNetworks(world: World<AgentInputs>, node: string): readonly Nod
   });
 }
 
-/** Whether the agent has looked at a card that is in its bridge: right after its start it has not, and while ovs-vswitchd is away it can't. */
+/** Whether the agent has looked at a NIC that is in its bridge: right after its start it has not, and while ovs-vswitchd is away it can't. */
 const hasStarted = ({ memory, state, message }: UplinkFacts): boolean =>
   memory?.step !== 'moved' || state !== undefined || message !== undefined;
 
 /** What the status says already. It stands: Gateways would leave the node for every restart of its agent. */
-function saidBefore(world: World<AgentInputs>, node: string, network: string, { interface: card }: UplinkFacts) {
+function saidBefore(world: World<AgentInputs>, node: string, network: string, { interface: nic }: UplinkFacts) {
   return world
     .get('NodeNetwork', node)
-    ?.providerNetworks.find((each) => each.name === network && each.interface === card);
+    ?.providerNetworks.find((each) => each.name === network && each.interface === nic);
 }
 
 /** Addresses that hosts on physical networks have. */

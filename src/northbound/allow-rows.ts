@@ -4,7 +4,7 @@ import { podSetKey } from '../model/policies/pod-sets.ts';
 import type { Owner, Row } from '../reconcile/output.ts';
 import { aclDirection, trafficMatches } from './policy-matches.ts';
 import type { PolicyView, Traffic } from './policy-view.ts';
-import { aclPlaces } from './priorities.ts';
+import { aclPriorities } from './priorities.ts';
 import { aclInGroup, afterLoadBalancing, map, podSetGroupOf } from './rows.ts';
 
 /**
@@ -23,7 +23,7 @@ export function allowRows(
   const { context, subject, vpc } = view;
   const parent = podSetGroupOf(context, podSetKey(subject), vpc);
   return trafficMatches(view, traffic).map(({ name, match }) =>
-    aclInGroup(context, owner, `${vpc}/${rule}/${name}`, parent, aclPlaces.policy, {
+    aclInGroup(context, owner, `${vpc}/${rule}/${name}`, parent, aclPriorities.policy, {
       direction: aclDirection(traffic.direction),
       match,
       action: 'allow-related',

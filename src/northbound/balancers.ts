@@ -7,7 +7,7 @@ import { hostPort } from '../net/text.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { Contribution, Output, Owner, Row } from '../reconcile/output.ts';
 import type { World } from '../store/store.ts';
-import { hasNodeDoors, type NodeDoor } from '../topology/services/node-doors.ts';
+import { hasNodeEntryPoints, type NodeEntryPoint } from '../topology/services/node-entry-points.ts';
 import { type Columns, groupName, loadBalancerGroupOf, map, type Northbound, row, uuidOf } from './rows.ts';
 
 /**
@@ -27,24 +27,27 @@ export const relayGroupOf = (context: Northbound, vpc: string): Uuid =>
   uuidOf(context, 'Load_Balancer_Group', `Vpc/${vpc}`, 'relays');
 
 /** The load balancers at the nodes' addresses. They have a group of their own, because only the switches of pods need them. */
-const doorGroupOf = (context: Northbound, vpc: string): Uuid =>
+const entryPointGroupOf = (context: Northbound, vpc: string): Uuid =>
   uuidOf(context, 'Load_Balancer_Group', `NodeAccess/${vpc}`);
 
 /** `load_balancer_group` of a switch whose pods reach the nodes through the Vpc's router. */
 export const balancerGroupsOfPods = (context: Northbound, world: World<Inputs>, vpc: string): ReadonlySet<Uuid> =>
-  new Set([loadBalancerGroupOf(context, vpc), ...(world.derive(hasNodeDoors, vpc) ? [doorGroupOf(context, vpc)] : [])]);
+  new Set([
+    loadBalancerGroupOf(context, vpc),
+    ...(world.derive(hasNodeEntryPoints, vpc) ? [entryPointGroupOf(context, vpc)] : []),
+  ]);
 
-/** One load balancer for each protocol of some doors. @param columnsOf its name and options */
-export function doorOutput(
+/** One load balancer for each protocol of some entry points. @param columnsOf its name and options */
+export function entryPointOutput(
   context: Northbound,
   owner: Owner,
   vpc: string,
-  doors: readonly NodeDoor[],
+  entryPoints: readonly NodeEntryPoint[],
   columnsOf: (protocol: Protocol) => Columns<'Load_Balancer'>,
 ): Output {
-  const rows = [...new Set(doors.map(({ protocol }) => protocol))].sort().map((protocol) => {
-    const vips = doors
-      .filter((door) => door.protocol === protocol)
+  const rows = [...new Set(entryPoints.map(({ protocol }) => protocol))].sort().map((protocol) => {
+    const vips = entryPoints
+      .filter((entryPoint) => entryPoint.protocol === protocol)
       .map(({ address, port, targets }): [string, string] => [
         hostPort(address, port),
         targets.map((target) => hostPort(target.address, target.port)).join(','),
@@ -52,14 +55,14 @@ export function doorOutput(
     const columns = { ...columnsOf(protocol), protocol: protocol.toLowerCase(), vips: new Map(vips) };
     return row(context, 'Load_Balancer', owner, `${vpc}/${protocol}/nodes`, columns);
   });
-  return { rows, contributions: inDoorGroup(context, vpc, rows) };
+  return { rows, contributions: inEntryPointGroup(context, vpc, rows) };
 }
 
 /** Adds load balancers to those at the nodes' addresses. */
-export const inDoorGroup = (context: Northbound, vpc: string, rows: readonly Row[]): readonly Contribution[] =>
+export const inEntryPointGroup = (context: Northbound, vpc: string, rows: readonly Row[]): readonly Contribution[] =>
   rows.map(({ uuid }) => ({
     table: 'Load_Balancer_Group',
-    row: doorGroupOf(context, vpc),
+    row: entryPointGroupOf(context, vpc),
     column: 'load_balancer',
     element: uuid,
   }));

@@ -10,7 +10,7 @@ import type { World } from '../store/store.ts';
 import { isObserved, isObserving } from '../topology/flows/observation.ts';
 import type { SubnetNetwork } from '../topology/subnets/subnets.ts';
 import { switchPortName } from './names.ts';
-import { aclPlaces } from './priorities.ts';
+import { aclPriorities } from './priorities.ts';
 import { afterLoadBalancing, type Columns, groupName, ipOf, type Northbound, row, uuidOf } from './rows.ts';
 
 type MeterName = keyof typeof sightingMeters;
@@ -79,12 +79,12 @@ export function observed(
 
 /** `undefined` for an ACL that hands packets on, or that is about what every port needs. */
 function outcomeOf(owner: Owner, { columns: { action, priority, options } }: Row): Outcome | undefined {
-  if (action === 'allow-related') return priority === aclPlaces.neighbours.priority ? undefined : 'Allowed';
+  if (action === 'allow-related') return priority === aclPriorities.neighbours.priority ? undefined : 'Allowed';
   if (action !== 'drop') return undefined;
   const { kind } = splitOwner(owner);
   if (kind === 'PodSet') return 'NoRuleAllows';
   if (kind === 'ClusterNetworkPolicy') return 'DenyRule';
-  if (priority === aclPlaces.isolation.priority) return 'PrivateSubnet';
+  if (priority === aclPriorities.isolation.priority) return 'PrivateSubnet';
   return options === afterLoadBalancing ? 'NoService' : 'SourceRanges';
 }
 
@@ -115,13 +115,13 @@ export function undecidedRows(
       ] as const;
       return firsts.map(([meter, first]) =>
         acl(`${family}/${meter}`, {
-          ...aclPlaces.undecided,
+          ...aclPriorities.undecided,
           match: `${ipOf(family)}.${end} == ${text} && !eth.mcast && ${first}`,
           ...logging(context, owner, vpc, side.direction, 'Allowed', meter),
         }),
       );
     });
     // A packet to a Service passes the router even if its endpoint is in the sender's Subnet. It has not arrived there.
-    return [acl('router', { ...aclPlaces.routed, match: `${port} == "${switchPortName(name)}" && ip` }), ...logs];
+    return [acl('router', { ...aclPriorities.routed, match: `${port} == "${switchPortName(name)}" && ip` }), ...logs];
   });
 }

@@ -7,7 +7,7 @@ import type { Relay } from '../model/relays.ts';
 import { bothFamilies, type Family, parseAddress } from '../net/address.ts';
 import { type Cidr, networkOfOne, overlaps, parseCidr, without } from '../net/cidr.ts';
 import { clientAliasRanges, internalRanges } from '../net/internal-ranges.ts';
-import { cableOf } from '../net/link-addresses.ts';
+import { vethOf } from '../net/link-addresses.ts';
 import { nodeLinkNumber } from '../topology/node-links/node-link-numbers.ts';
 import { sharesServices, sharingVpcs } from '../topology/node-links/service-links.ts';
 import { hasAny } from '../topology/policies/node-blocks.ts';
@@ -38,7 +38,7 @@ export function relayMatches(view: PolicyView, traffic: Traffic, own: string): r
     return bothFamilies.flatMap((family) => {
       const some = relays.filter((relay) => relay.family === family);
       if (some.length === 0) return [];
-      const match = `${own} && ${ipOf(family)}.dst == ${cableOf(link).link[family]} && ${toRelayPorts(some)}`;
+      const match = `${own} && ${ipOf(family)}.dst == ${vethOf(link).link[family]} && ${toRelayPorts(some)}`;
       return [{ name: `shared/${vpc}/${family}`, match }];
     });
   });
@@ -67,7 +67,7 @@ export function mustSkipRelays({ world, vpc }: PolicyView, { direction, peers, p
 }
 
 /** The ranges that hold the addresses of all relays. */
-export const relayRanges: readonly Cidr[] = Object.values(internalRanges.nodeCables).map((text) => parseCidr(text)!);
+export const relayRanges: readonly Cidr[] = Object.values(internalRanges.nodeVeths).map((text) => parseCidr(text)!);
 
 /** For an ingress rule in a Vpc that shares Services: the aliases of the clients that are in a set of pods. */
 export function clientAliases({ world, vpc }: PolicyView, set: PodSetFacts, family: Family): readonly string[] {

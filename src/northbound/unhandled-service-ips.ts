@@ -8,7 +8,7 @@
 import { formatCidr, parseCidrs } from '../net/cidr.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { Owner, Row } from '../reconcile/output.ts';
-import { aclPlaces } from './priorities.ts';
+import { aclPriorities } from './priorities.ts';
 import { afterLoadBalancing, ipOf, type Northbound, row } from './rows.ts';
 
 /**
@@ -25,7 +25,7 @@ export function unservedRows(
   const cidrs = parseCidrs(services);
   if (cidrs.length === 0) return [];
   const columns = {
-    ...aclPlaces.unserved,
+    ...aclPriorities.unserved,
     direction: 'from-lport',
     action: 'drop',
     options: afterLoadBalancing,

@@ -60,11 +60,11 @@ export function disconnection(
   const config = objects?.get(`NetworkConfig/${defaultName}`) as NetworkConfig | undefined;
   const said = config?.status?.hybridOverlay?.omitted?.find(({ name }) => name === node);
   if (said) return { reason: said.reason, message: said.message };
-  const cure = world.get('NetworkConfig', defaultName)?.spec.hybridOverlay?.agent
+  const fix = world.get('NetworkConfig', defaultName)?.spec.hybridOverlay?.agent
     ? `See why: kubectl describe node ${node}, and kubectl describe vconf ${defaultName}`
     : 'Add spec.hybridOverlay.agent to the NetworkConfig.';
   return {
     reason: 'NotConnected',
-    message: `Subnetes does not run on ${describePeer(node)}, and no hybrid overlay leads there. ${cure}`,
+    message: `Subnetes does not run on ${describePeer(node)}, and no hybrid overlay leads there. ${fix}`,
   };
 }

@@ -13,7 +13,7 @@ import { endpointsOfService, serviceRoutes } from '../topology/services/services
 import { isPlaceholder } from './assumed-services.ts';
 import { type PolicyVerdict, policyVerdict } from './policy-verdict.ts';
 
-/** The cause and its cure, without a subject; `undefined` if names should be resolved. */
+/** The cause and its fix, without a subject; `undefined` if names should be resolved. */
 export function withoutNames(
   world: World<Inputs>,
   pod: string,

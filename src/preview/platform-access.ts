@@ -9,7 +9,7 @@ import { clientEntries, clientNodesOf, vpcsReachedFrom } from '../topology/platf
 import { clientRanges, platformRanges } from '../topology/platform-access/ranges.ts';
 import { platformPortsOf } from '../topology/platform-access/reach.ts';
 import { isPortOpen } from '../topology/policies/subnet-isolation.ts';
-import { placeOfPod } from '../topology/services/node-doors.ts';
+import { placeOfPod } from '../topology/services/node-entry-points.ts';
 import { selectedNamespaces } from '../topology/subnets/selected-namespaces.ts';
 import { portText } from './words.ts';
 

@@ -11,7 +11,7 @@ import type { World } from '../store/store.ts';
 import { addressesOf, missingFamilies, predatesSecondFamily } from '../topology/addressing/ip.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
 import { type EgressPath, egressOfInterface } from '../topology/egress-table/paths.ts';
-import { floatingWay } from '../topology/gateways/floating-addresses.ts';
+import { resolvedFloatingIP } from '../topology/gateways/floating-addresses.ts';
 import { mirrorPlan } from '../topology/mirrors/mirrors.ts';
 import { mirrorOfNode } from '../topology/mirrors/node-mirror.ts';
 import { ipIsolatedBy, isolatedBy, setsOfPod } from '../topology/policies/pod-set-members.ts';
@@ -41,7 +41,7 @@ export interface PodNetwork extends ReachedRanges {
   readonly policies: { readonly ingress: readonly string[]; readonly egress: readonly string[] };
   /** ClusterNetworkPolicies with rules for it, by direction: those of tier Admin first, which precede the other policies. */
   readonly clusterPolicies: { readonly ingress: readonly ClusterPolicy[]; readonly egress: readonly ClusterPolicy[] };
-  /** Why it can't resolve names, with the cure; absent if it should. */
+  /** Why it can't resolve names, with the fix; absent if it should. */
   readonly withoutNames?: string;
   /** QoSPolicies that govern it. */
   readonly limits: readonly string[];
@@ -169,8 +169,8 @@ function floatingOf(world: World<Inputs>, pod: Inputs['Pod'], interfaces: readon
     ])
     .flatMap((target) => world.list(floatingByTarget, target))
     .flatMap((key) => {
-      const way = world.derive(floatingWay, key);
-      return way.state === 'leads' ? way.translations.map(({ outside }) => outside) : [];
+      const floating = world.derive(resolvedFloatingIP, key);
+      return floating.state === 'leads' ? floating.translations.map(({ outside }) => outside) : [];
     });
 }
 

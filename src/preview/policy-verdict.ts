@@ -24,7 +24,7 @@ import { contains, isInRanges } from '../net/cidr.ts';
 import { parseLooseCidr } from '../net/loose.ts';
 import type { Direction, TrafficPort } from '../northbound/policy-view.ts';
 import type { Derivation, World } from '../store/store.ts';
-import { hasStrictDoors } from '../topology/join-network/enforcement.ts';
+import { hasStrictEntryPoints } from '../topology/join-network/enforcement.ts';
 import { attachedVpcs, joinCidrsOf } from '../topology/join-network/join-network.ts';
 import { blockOf, strictNetworks } from '../topology/policies/node-blocks.ts';
 import { defaultGroupInterfaces, subnetOfInterface } from '../topology/policies/pod-set-members.ts';
@@ -284,7 +284,7 @@ class Question {
       world.derive(attachedVpcs, '').find((name) => isInRanges(joinCidrsOf(world, name), address)) ??
       (node === undefined ? undefined : attachedVpcOf(world, this.#own.address));
     const isKnown = node === undefined || world.get('NodeNetwork', node) !== undefined;
-    if (!family || vpc === undefined || !isKnown || !hasStrictDoors(world, vpc))
+    if (!family || vpc === undefined || !isKnown || !hasStrictEntryPoints(world, vpc))
       return blocks.some(({ cidr, except }) => this.#isInRange(cidr, except));
     const parsed = blocks.map(({ cidr, except }) => ({ ...blockOf(cidr, except), denies }));
     return isInRanges(strictNetworks(world, vpc, this.#direction, family, parsed), address);

@@ -9,7 +9,7 @@ import type { World } from '../store/store.ts';
 import { virtualAddressesOf, virtualIPsOf } from '../topology/addressing/virtual-ips.ts';
 import { ipsOfPod } from '../topology/attachments/attachments.ts';
 import { egressOfInterface } from '../topology/egress-table/paths.ts';
-import { floatingWay } from '../topology/gateways/floating-addresses.ts';
+import { resolvedFloatingIP } from '../topology/gateways/floating-addresses.ts';
 import { mayForward } from '../topology/peerings/forwarding.ts';
 
 /** The sum over all interfaces of a pod. */
@@ -40,25 +40,25 @@ function useOfInterface(world: World<Inputs>, key: string): CloudUse {
   const virtual = virtualIPsOf(world, key, ip).map((each) =>
     targetKey('IP', ip.meta.namespace, world.get('IP', each)!.meta.name),
   );
-  const ways = [targetOf(ip), ...virtual]
+  const floatingIPs = [targetOf(ip), ...virtual]
     .flatMap((target) => world.list(floatingByTarget, target))
     .flatMap((floating) => {
-      const way = world.derive(floatingWay, floating);
-      return way.state === 'leads' ? [{ ...way, floating }] : [];
+      const resolved = world.derive(resolvedFloatingIP, floating);
+      return resolved.state === 'leads' ? [{ ...resolved, floating }] : [];
     });
   const gateways = [
     ...world.derive(egressOfInterface, key).flatMap((path) => path.gateways),
-    ...ways.map(({ gateway }) => gateway),
+    ...floatingIPs.map(({ gateway }) => gateway),
   ];
   return {
     forwards: routes.flatMap(({ forwarding, nextHops = [], destination = [] }) =>
       forwarding && nextHops.some((hop) => hops.includes(hop)) ? destination : [],
     ),
-    floating: ways
-      .filter((way) => way.ip !== key)
+    floating: floatingIPs
+      .filter((resolved) => resolved.ip !== key)
       .flatMap(({ translations }) => translations.map(({ outside }) => outside)),
     rates: [
-      ...ways.flatMap(({ floating }) => ratesOf(world, 'IP', floating)),
+      ...floatingIPs.flatMap(({ floating }) => ratesOf(world, 'IP', floating)),
       ...gateways.flatMap(({ name }) => ratesOf(world, 'Gateway', name)),
     ],
   };

@@ -5,7 +5,7 @@ import { hasFeature } from '../model/role.ts';
 import { familyOf } from '../net/address.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { gatewaysIn, subnetsLeavingByLink } from '../topology/egress/egress.ts';
-import { hasNodePorts } from '../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../topology/join-network/join-network.ts';
 import { whyClosed } from '../topology/node-links/open-destinations.ts';
 import { exposingVpc } from '../topology/services/offers-in-status.ts';
 import { isOnGateway } from '../topology/services/on-gateway.ts';
@@ -22,7 +22,9 @@ const vpcsLeavingByNodes: Derivation<Inputs, readonly string[]> = {
       const hasGateway = gatewaysIn(world, vpc).some(
         ({ name }) => world.get('Gateway', name)?.spec.external.nodeAddress,
       );
-      return !world.derive(hasNodePorts, vpc) && (hasGateway || world.derive(subnetsLeavingByLink, vpc).length > 0);
+      return (
+        !world.derive(isAttachedToNodes, vpc) && (hasGateway || world.derive(subnetsLeavingByLink, vpc).length > 0)
+      );
     }),
 };
 

@@ -4,7 +4,7 @@ import type { Inputs } from '../model/facts.ts';
 import { hasFeature } from '../model/role.ts';
 import type { World } from '../store/store.ts';
 import { egressOfInterface } from '../topology/egress-table/paths.ts';
-import { hasNodePorts } from '../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../topology/join-network/join-network.ts';
 import { exposingNodes } from '../topology/node-links/service-links.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { unreachableEndpoints } from '../topology/services/service-vpcs.ts';
@@ -47,7 +47,7 @@ export function privateRangesOfPod(world: World<Inputs>, key: string): readonly 
 
 function privateRangesOfInterface(world: World<Inputs>, ip: string): readonly string[] | undefined {
   const vpc = world.get('Vpc', world.get('Subnet', world.get('IP', ip)!.spec.subnet)?.spec.vpc ?? '');
-  if (!vpc || world.derive(hasNodePorts, vpc.meta.name)) return undefined;
+  if (!vpc || world.derive(isAttachedToNodes, vpc.meta.name)) return undefined;
   const usesNode = world
     .derive(egressOfInterface, ip)
     .some(

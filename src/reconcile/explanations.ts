@@ -1,4 +1,4 @@
-/** What a user reads about an owner whose rows are not as wanted: cause and cure in words. Reasons are part of the API, these sentences are not. */
+/** What a user reads about an owner whose rows are not as wanted: cause and fix in words. Reasons are part of the API, these sentences are not. */
 import { OvsdbTransactionError } from '../ovsdb/index.ts';
 import type { Refusal } from './commit.ts';
 import type { Owner } from './output.ts';

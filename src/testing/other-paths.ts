@@ -16,7 +16,7 @@ import { policyVerdict } from '../preview/policy-verdict.ts';
 import { cloudUseOf } from '../preview/private-cloud.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { attachmentsFor } from '../topology/attachments/attachments.ts';
-import { hasNodePorts } from '../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../topology/join-network/join-network.ts';
 import { peersOf } from '../topology/peerings/peerings.ts';
 import { hasPlatformAccess } from '../topology/platform-access/ranges.ts';
 import { listedServices } from '../topology/services/listed-services.ts';
@@ -59,7 +59,9 @@ function mayBeListed({ world }: Simulation, vpc: string, field: keyof typeof sel
 function publicServices(simulation: Simulation, vpc: string): readonly string[] {
   const { world } = simulation;
   const isPublic = ({ type, externalIPs }: ServiceSpec): boolean =>
-    type === 'LoadBalancer' || externalIPs !== undefined || (type === 'NodePort' && world.derive(hasNodePorts, vpc));
+    type === 'LoadBalancer' ||
+    externalIPs !== undefined ||
+    (type === 'NodePort' && world.derive(isAttachedToNodes, vpc));
   const { servicesForNodes = [] } = world.get('Vpc', vpc)!.spec;
   return [
     ...mayBeListed(simulation, vpc, 'exposedServices'),
@@ -76,7 +78,7 @@ function forwardedServices(simulation: Simulation, client: PlacedPod, server: Pl
   return [
     ...listedServices(world, client.vpc).map(keyOf),
     ...(client.vpc === defaultName ? mayBeListed(simulation, server.vpc, 'sharedServices') : []),
-    ...(world.derive(hasNodePorts, client.vpc) ? servicesForNodes.map(keyOf) : []),
+    ...(world.derive(isAttachedToNodes, client.vpc) ? servicesForNodes.map(keyOf) : []),
   ];
 }
 
@@ -120,7 +122,7 @@ export function serviceBetween(simulation: Simulation, from: End, to: End, traff
   const isHostPort = world
     .get('Pod', pod.key)!
     .ports.some(({ hostPort, protocol, port }) => hostPort && protocol === traffic.protocol && port === traffic.port);
-  return !from.pod && isHostPort && world.derive(hasNodePorts, pod.vpc) ? 'a hostPort' : undefined;
+  return !from.pod && isHostPort && world.derive(isAttachedToNodes, pod.vpc) ? 'a hostPort' : undefined;
 }
 
 /** A floating address that leads to a pod through a virtual IP, or whose target is unknown and may be this pod. */
@@ -190,7 +192,7 @@ export function detourBetween(
   traffic: Traffic,
 ): string | undefined {
   const { world } = simulation;
-  const reachesNodes = world.derive(hasNodePorts, client.vpc) && client.vpc !== server.vpc;
+  const reachesNodes = world.derive(isAttachedToNodes, client.vpc) && client.vpc !== server.vpc;
   if (!reachesNodes && client.egressPaths.every(({ through }) => through === 'nothing')) return undefined;
   const isRouted = client.vpc !== server.vpc && isRoutedOutside(simulation, server);
   const entry = publicEntry(simulation, server, traffic) ?? (isRouted ? 'a router outside the cluster' : undefined);

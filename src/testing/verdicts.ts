@@ -10,8 +10,8 @@ import { type Party, policyVerdict } from '../preview/policy-verdict.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import type { EgressPath } from '../topology/egress-table/paths.ts';
 import { pathTowards } from '../topology/egress-table/paths.ts';
-import { gatewayWay } from '../topology/gateways/gateways.ts';
-import { hasNodePorts } from '../topology/join-network/join-network.ts';
+import { resolvedGateway } from '../topology/gateways/gateways.ts';
+import { isAttachedToNodes } from '../topology/join-network/join-network.ts';
 import { closedUdpPorts, whyClosed } from '../topology/node-links/open-destinations.ts';
 import { platformVpcAt } from '../topology/platform-access/ranges.ts';
 import { isRoutedForPlatform } from '../topology/platform-access/reach.ts';
@@ -184,7 +184,7 @@ export function outbound({ world }: Simulation, pod: PlacedPod, address: string,
   const { by, through, gateways } = path;
   const decider = `${by.kind} ${by.name}`;
   if (through === 'nothing') return blocked(`nothing leaves ${decider} for the outside`);
-  if (usesNodeGateway(world, path) || (through === 'node' && !world.derive(hasNodePorts, pod.vpc))) {
+  if (usesNodeGateway(world, path) || (through === 'node' && !world.derive(isAttachedToNodes, pod.vpc))) {
     const isTunnel = traffic?.protocol === 'UDP' && closedUdpPorts.includes(traffic.port!);
     const why = isTunnel
       ? 'the ports of tunnels are always closed'
@@ -197,7 +197,7 @@ export function outbound({ world }: Simulation, pod: PlacedPod, address: string,
     undecidable(`no Gateway of ${decider} is complete in this App. Describe what is missing with existingManifests`);
   const title = `Gateway ${carriers.join(', ')}`;
   const family = familyOf(address);
-  return carriers.some((name) => world.derive(gatewayWay, name)?.transit.some((link) => link.family === family))
+  return carriers.some((name) => world.derive(resolvedGateway, name)?.transit.some((link) => link.family === family))
     ? { allowed: true, reason: `${decider} leads out through ${title}` }
     : blocked(`${title} has no address of the family of ${address}`);
 }
@@ -209,7 +209,7 @@ function inbound({ world }: Simulation, pod: PlacedPod, client: string): Verdict
   const keepsAddress =
     (!usesNodeGateway(world, path) && gateways.some(({ sources }) => sources.length === 0)) ||
     isIn(world.get('Subnet', pod.subnet)!.spec.egress.snatExceptions, client);
-  if (keepsAddress || world.derive(hasNodePorts, pod.vpc))
+  if (keepsAddress || world.derive(isAttachedToNodes, pod.vpc))
     undecidable(`routers outside the cluster may have a route to Subnet ${pod.subnet}`);
   return blocked(`Vpc ${pod.vpc} is private, and no floating address leads to pod ${pod.key}`);
 }

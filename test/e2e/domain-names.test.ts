@@ -154,7 +154,7 @@ describe('policies with domain names', function () {
     const agent = cluster.agents.get('n1')!;
     agent.pause();
     // As after some idle time: the node must find the end of the link by itself.
-    await cluster.fromNode('n1')('ip', ['-6', 'neigh', 'flush', 'to', internalRanges.nodeCables.ipv6]);
+    await cluster.fromNode('n1')('ip', ['-6', 'neigh', 'flush', 'to', internalRanges.nodeVeths.ipv6]);
     try {
       for (const options of [{}, { over: 'tcp' }, { family: 6 }] as const) {
         const names = fresh(1);

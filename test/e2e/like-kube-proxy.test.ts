@@ -8,13 +8,13 @@ const ofKubeProxy = recordedAnswers();
 
 /** The answer of Subnetes. Each difference is a row of "Differences from kube-proxy" in docs/reference/services.md. */
 function wanted(cell: Cell): string {
-  const { client, door, fields, endpoints } = cell;
+  const { client, entryPoint, fields, endpoints } = cell;
   const isPod = client === 'pod' || client === 'near';
   if (client === 'node' && endpoints === 'none') return 'refused';
-  if (door === 'load balancer' && fields === 'other source ranges')
+  if (entryPoint === 'load balancer' && fields === 'other source ranges')
     return client === 'node' ? ofKubeProxy({ ...cell, fields: 'defaults' }) : 'silent';
   if (!isPod) return ofKubeProxy(cell);
-  const isLikeOutside = door === 'NodePort of n1' && fields === 'external Local' && endpoints.includes('near');
+  const isLikeOutside = entryPoint === 'NodePort of n1' && fields === 'external Local' && endpoints.includes('near');
   const answering = ofKubeProxy(isLikeOutside ? { ...cell, client: 'outside' } : cell).replace(' hidden', '');
   // A pod keeps its address, unless it reaches itself.
   return answering === client ? `${client} hidden` : answering;

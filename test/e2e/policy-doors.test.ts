@@ -36,8 +36,8 @@ describe('policies at the doors of nodes', function () {
     JSON.parse(await cluster.kubectl('get', object, '-o', `jsonpath={${path}}`));
   const joinOf = (node: string) => list(`vnode/${node}`, '.status.attachments[0].addresses');
   const nodePorts = (from: Runner) => paths(from, [...at('n1'), ...at('n2')], nodePort);
-  const doorsOfPod = ({ from }: RunningPod) => [...nodePorts(from), ...paths(from, at('n1'), hostPort)];
-  const doorsOutside = () => [...nodePorts(host), ...paths(host, outer, 80)];
+  const entryPointsOfPod = ({ from }: RunningPod) => [...nodePorts(from), ...paths(from, at('n1'), hostPort)];
+  const entryPointsOutside = () => [...nodePorts(host), ...paths(host, outer, 80)];
   const fromNode = (node: string) => paths(cluster.fromNode(node), server.addresses, port);
   const subnetes = async (...args: readonly string[]): Promise<string> => {
     const { stdout, stderr } = await runSubnetes(cluster.bed.kube.kubeconfig, args);
@@ -99,7 +99,7 @@ describe('policies at the doors of nodes', function () {
       service('doors', 'default', [{ port: 80, nodePort }], { type: 'NodePort', externalIPs: outer }),
       ...endpointSlices('doors', 'default', [{ name: '', port }], [server]),
     );
-    await assertPaths([...doorsOutside(), ...doorsOfPod(stranger)], []);
+    await assertPaths([...entryPointsOutside(), ...entryPointsOfPod(stranger)], []);
   });
 
   after(async () => {
@@ -111,11 +111,11 @@ describe('policies at the doors of nodes', function () {
     await setPolicy('server', { ingress: [{ from: [{ podSelector: { matchLabels: { app: 'friend' } } }] }] });
     await assertPaths(
       [
-        ...doorsOfPod(friend),
+        ...entryPointsOfPod(friend),
         ...fromNode('n1'),
         ...paths(cluster.fromNode('n1'), [...at('n1'), '127.0.0.1'], nodePort),
       ],
-      [...doorsOfPod(stranger), ...doorsOutside(), ...paths(cluster.fromNode('n2'), at('n1'), hostPort)],
+      [...entryPointsOfPod(stranger), ...entryPointsOutside(), ...paths(cluster.fromNode('n2'), at('n1'), hostPort)],
     );
   });
 
@@ -156,9 +156,9 @@ describe('policies at the doors of nodes', function () {
   it('admit clients outside at all nodes by a network with one node, but not by its single address', async () => {
     const [ipv4, ipv6] = at('n2');
     await setPolicy('server', { ingress: [{ from: blocks(`${ipv4}/31`, `${ipv6}/127`) }] });
-    await assertPaths(doorsOutside(), []);
+    await assertPaths(entryPointsOutside(), []);
     await setPolicy('server', { ingress: [{ from: blocks(`${ipv4}/32`, `${ipv6}/128`) }] });
-    await assertPaths(fromNode('n2'), doorsOutside());
+    await assertPaths(fromNode('n2'), entryPointsOutside());
   });
 
   it('admit clients outside by the forwarded range, which has neither pods nor nodes', async () => {
@@ -166,7 +166,7 @@ describe('policies at the doors of nodes', function () {
       ingress: [{ from: blocks(...(await list('vpc/default', '.status.forwardedCidrs'))) }],
     });
     const atJoin = paths(stranger.from, await joinOf('n1'), nodePort);
-    await assertPaths(doorsOutside(), [...nodePorts(stranger.from), ...atJoin, ...fromNode('n2')]);
+    await assertPaths(entryPointsOutside(), [...nodePorts(stranger.from), ...atJoin, ...fromNode('n2')]);
   });
 
   it('hide a client that is routed to a ClusterIP, at a node with or without the endpoint', async () => {
@@ -216,7 +216,7 @@ describe('policies at the doors of nodes', function () {
   it('keep other nodes out of "the Internet only", in both directions', async () => {
     const otherNode = paths(stranger.from, [...at('n2'), ...(await joinOf('n2'))], 2222);
     await setPolicy('server', { ingress: [{ from: internetOnly }] });
-    await assertPaths([...doorsOutside(), ...otherNode], fromNode('n2'));
+    await assertPaths([...entryPointsOutside(), ...otherNode], fromNode('n2'));
     await setPolicy('stranger', { policyTypes: ['Egress'], egress: [{ to: internetOnly }] });
     await assertPaths([], otherNode);
   });
@@ -249,9 +249,9 @@ describe('policies at the doors of nodes', function () {
   it('apply egress rules to the pod behind a door, and not to the node', async () => {
     const toServer = [{ podSelector: { matchLabels: { app: 'server' } } }];
     await setPolicy('stranger', { policyTypes: ['Egress'], egress: [{ to: toServer }] });
-    await assertPaths(doorsOfPod(stranger), []);
+    await assertPaths(entryPointsOfPod(stranger), []);
     await setPolicy('stranger', { policyTypes: ['Egress'], egress: [{ to: blocks('172.30.0.0/24', 'fd30::/64') }] });
-    await assertPaths(paths(stranger.from, [...at('n2'), ...(await joinOf('n2'))], 2222), doorsOfPod(stranger));
+    await assertPaths(paths(stranger.from, [...at('n2'), ...(await joinOf('n2'))], 2222), entryPointsOfPod(stranger));
   });
 
   it('warn of an egress rule that names a ClusterIP', async () => {

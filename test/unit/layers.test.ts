@@ -168,7 +168,7 @@ describe('ip, tc and nft', () => {
     .filter((file) => file.startsWith('operator/agent/'))
     .filter((file) => /'(ip|tc|nft)'[,\]]|\brunBatch\(/.test(readFileSync(join(root, file), 'utf8')))
     .map((file) => file.slice('operator/agent/'.length));
-  const isDriver = (file: string) => /^kernel\/(drivers\/|(driver|place|events|link-monitor)\.ts)/.test(file);
+  const isDriver = (file: string) => /^kernel\/(drivers\/|(driver|netns|events|link-monitor)\.ts)/.test(file);
   const exceptions = Object.keys(besideDrivers);
 
   it("are started by the drivers of the kernel's reconciler, and otherwise only for a pod's own interfaces and the move of a NIC", () => {

@@ -236,7 +236,7 @@ export class SpeakerDriver {
     const refusals = (await bgpd?.configure(commands)) ?? [];
     if (removesMapOf(commands, parseConfig(lastResort))) this.#lastResortEnd = new Date();
     if (commands.length > 0) onCommands(commands.length);
-    // The change may be the cure, and FRR would wait for the rest of its minute.
+    // The change may be the fix, and FRR would wait for the rest of its minute.
     for (const name of this.#overflowed)
       if (commands.some(({ text }) => neighbourIn(text) === name)) await bgpd?.restartSession(name);
     // Last: a BFD session that falls silent would end its BGP session.

@@ -7,9 +7,9 @@ import {
   entrances,
 } from '../../../src/kernel/flow-statistics.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
-import { aclPlaces, clusterPolicyPlace } from '../../../src/northbound/priorities.ts';
+import { aclPriorities, clusterPolicySlot } from '../../../src/northbound/priorities.ts';
 import type { World } from '../../../src/store/store.ts';
-import { firstSlots } from '../../../src/topology/policies/cluster-policy-places.ts';
+import { firstSlots } from '../../../src/topology/policies/cluster-policy-slots.ts';
 
 /** Packets that were dropped since the last reading. */
 export interface Drops {
@@ -82,14 +82,14 @@ export class DropCounters {
     const { world, isolating } = this.#sources;
     const isAt = (place: { readonly tier: number; readonly priority: number }): boolean =>
       priority === place.priority && (tier ?? place.tier) === place.tier;
-    if (isAt(aclPlaces.isolation)) return { namespace: '', policy: `Subnet/${ip.spec.subnet}` };
-    if (isAt(aclPlaces.isolated))
+    if (isAt(aclPriorities.isolation)) return { namespace: '', policy: `Subnet/${ip.spec.subnet}` };
+    if (isAt(aclPriorities.isolated))
       return { namespace: ip.meta.namespace, policy: (await isolating(ip, direction)).join(',') || 'unknown' };
     const names = world.all('ClusterNetworkPolicy').filter((name) => {
       const policy = world.get('ClusterNetworkPolicy', name);
       const first = world.derive(firstSlots, name)[direction];
       return policy?.[direction].some((_, index) =>
-        isAt(clusterPolicyPlace(policy.tier, policy.priority, first + index)),
+        isAt(clusterPolicySlot(policy.tier, policy.priority, first + index)),
       );
     });
     if (names.length === 0) return undefined;

@@ -7,7 +7,7 @@ import type { Log } from '../../../src/log.ts';
 import { compare } from '../../../src/model/precedence.ts';
 import { gatewaySnat } from '../../../src/node/connections/gateway-snat.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
-import { announcements, gatewayPlaceOf, nodeTranslations } from '../../../src/node/gateways/gateways-on-node.ts';
+import { announcements, gatewayOnNodesOf, nodeTranslations } from '../../../src/node/gateways/gateways-on-node.ts';
 import { datapathOf } from '../../../src/node/host/datapath.ts';
 import { gatewayLinks } from '../../../src/node/node-links/node-links.ts';
 import { gatewayRouterName } from '../../../src/northbound/names.ts';
@@ -43,7 +43,7 @@ export class NodeGateways {
   constructor({ node, store, client, connections, folder, onFacts, onBug, log }: NodeGatewaysOptions) {
     this.#node = node;
     const report = () => {
-      const places = [...this.#watch.objects()].map((each) => gatewayPlaceOf(each as unknown as Gateway));
+      const places = [...this.#watch.objects()].map((each) => gatewayOnNodesOf(each as unknown as Gateway));
       onFacts(local, { places: places.sort((a, b) => compare(a.name, b.name)) });
     };
     this.#watch = new Reflector<KubeObject>(client, kinds.Gateway, {

@@ -1,5 +1,5 @@
 /**
- * Watches whether a program of OVN on this node reaches its database, and cures the one case that it never gets out of by itself. A clustered
+ * Watches whether a program of OVN on this node reaches its database, and fixes the one case that it never gets out of by itself. A clustered
  * database that was lost and made anew has a shorter log than the lost one. The program takes it for an outdated member of the old cluster and
  * refuses it, until it is told to forget what it has seen (ovn-controller(8) and ovn-northd(8), sb-cluster-state-reset). That changes no flow, so it
  * does no harm when the database is only down.
@@ -8,7 +8,7 @@ import type { Log } from '../../../src/log.ts';
 import { askProgram } from './control-socket.ts';
 import { Poller } from './poller.ts';
 
-/** Who should reach which database, and the commands that tell and cure it. */
+/** Who should reach which database, and the commands that tell and fix it. */
 type DatabaseUse = {
   readonly program: 'ovn-controller' | 'ovn-northd';
   readonly database: 'OVN_Northbound' | 'OVN_Southbound';

@@ -1,5 +1,5 @@
 /**
- * Has ovn-controller compute its flows again when it has installed a port of the node. The way out through the node, and the node's way to its
+ * Has ovn-controller compute its flows again when it has installed a port of the node. Egress through the node, and the node's way to its
  * isolated pods, match where that port is (`is_chassis_resident`). If ovn-controller claims the port while it waits for its database, it can
  * leave these flows out until it next computes everything (seen with OVN 23.03). Pods' ports cause no such request.
  */

@@ -4,7 +4,7 @@ import { batchText } from '../../../src/kernel/batch.ts';
 import type { IpStep, Obstacle } from '../../../src/kernel/link-diff.ts';
 import type { KernelObject } from '../../../src/kernel/objects.ts';
 import { CommandError, isMissingDevice } from '../host/command.ts';
-import type { Place } from './place.ts';
+import type { NetnsRunner } from './netns.ts';
 
 /** A change that is no command of `ip`. Without an object it removes something that no feature wants. */
 export type RunStep = {
@@ -29,7 +29,7 @@ export interface Driver<T extends KernelObject = KernelObject> {
    * Reads the kernel, changes nothing, and returns the steps that lead to the wanted objects of one namespace.
    * @throws {CommandError} if it cannot read
    */
-  plan(place: Place, wanted: readonly T[]): Promise<readonly Step[]>;
+  plan(namespace: NetnsRunner, wanted: readonly T[]): Promise<readonly Step[]>;
   /** Words in a line of the node's `ip monitor` that mean that an object of the node may have changed. */
   subjects?(object: T): readonly string[];
   /** Whether a line of `ip monitor` with such a word, or one from the objects' own namespace, calls for a check. Without this, each does. */
@@ -51,7 +51,10 @@ export interface Driver<T extends KernelObject = KernelObject> {
 }
 
 /** Applies changes, also after one has failed: the commands of `ip` last, in one batch. Returns those that failed. */
-export async function applyChanges(place: Place, changes: readonly Change[]): Promise<ReadonlyMap<Change, Error>> {
+export async function applyChanges(
+  netns: NetnsRunner,
+  changes: readonly Change[],
+): Promise<ReadonlyMap<Change, Error>> {
   const failures = new Map<Change, Error>();
   for (const change of changes) {
     if ('run' in change) await change.run().catch((error: unknown) => failures.set(change, refusal(error)));
@@ -59,7 +62,7 @@ export async function applyChanges(place: Place, changes: readonly Change[]): Pr
   const batch = changes.filter((change) => 'ip' in change);
   if (batch.length > 0) {
     const input = batchText(batch.map(({ ip }) => ip));
-    await place.run('ip', ['-force', '-batch', '-'], { input }).catch((error: unknown) => {
+    await netns.run('ip', ['-force', '-batch', '-'], { input }).catch((error: unknown) => {
       for (const [change, cause] of failuresOf(batch, refusal(error))) failures.set(change, cause);
     });
   }

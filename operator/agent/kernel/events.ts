@@ -11,8 +11,8 @@ import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import { NetlinkMonitor, type NetlinkMonitorOptions } from '../host/netlink-monitor.ts';
 import { pluginExecutable } from '../host/plugin-executable.ts';
 import type { Driver } from './driver.ts';
+import type { NetnsRunner } from './netns.ts';
 import type { Part } from './parts.ts';
-import type { Place } from './place.ts';
 
 /** How {@link KernelEvents} is set up. */
 export type KernelEventsOptions = {
@@ -119,7 +119,7 @@ export class KernelEvents {
   }
 
   /** To be called after a pass: learns the numbers of namespaces from the node's links, and starts the monitors that are missing. */
-  async afterPass(node: Place): Promise<void> {
+  async afterPass(node: NetnsRunner): Promise<void> {
     if (this.#hasNewPeers) await node.network().catch(() => undefined);
     const links = (await node.networkIfRead())?.links;
     if (links) {

@@ -4,7 +4,7 @@ import type { KernelFacts } from '../../../src/node/facts.ts';
 import { equal } from '../../../src/store/equal.ts';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import type { Driver } from './driver.ts';
-import type { Place } from './place.ts';
+import type { NetnsRunner } from './netns.ts';
 
 /** The objects of one driver in one namespace. */
 export class Part {
@@ -19,7 +19,7 @@ export class Part {
   subjects: ReadonlySet<string> = new Set();
   isDue = true;
   /** Where it was checked last; `undefined` before that, and if the namespace of its pod is gone. */
-  place: Pick<Place, 'path'> | undefined;
+  place: Pick<NetnsRunner, 'path'> | undefined;
   /** What was wrong at the last check, by owner. */
   readonly problems = new Map<string, KernelFacts>();
   /** Whether a command failed at the last check. */

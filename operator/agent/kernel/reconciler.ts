@@ -14,8 +14,8 @@ import { applyChanges, type Change, type Driver, refusal, type Step } from './dr
 import { createDrivers } from './drivers/index.ts';
 import { netnsPath } from './drivers/netns.ts';
 import { KernelEvents } from './events.ts';
+import { NetnsRunner } from './netns.ts';
 import { type Part, type Sorted, sortIntoParts } from './parts.ts';
-import { Place } from './place.ts';
 
 /** How a {@link KernelReconciler} is set up. */
 export type KernelReconcilerOptions = {
@@ -120,7 +120,7 @@ export class KernelReconciler {
     for (const part of parts) this.#doubted.add(part);
     // The namespace itself may be what is damaged.
     if (parts.some(({ netns }) => netns !== undefined))
-      for (const part of this.#sorted.parts) if (part.driver.kinds.includes('Netns')) this.#doubted.add(part);
+      for (const part of this.#sorted.parts) if (part.driver.kinds.includes('NetnsRunner')) this.#doubted.add(part);
     this.#gathering ??= setTimeout(() => {
       this.#gathering = undefined;
       if (this.#doubted.size > 0) this.#due.raise();
@@ -140,9 +140,9 @@ export class KernelReconciler {
       this.#sortedFor = wanted;
       await this.#events.setParts(this.#sorted.parts);
     }
-    const node = new Place();
-    const places = new Map<string, Promise<Place | undefined>>();
-    const placeOf = async (name: string | undefined): Promise<Place | undefined> =>
+    const node = new NetnsRunner();
+    const places = new Map<string, Promise<NetnsRunner | undefined>>();
+    const placeOf = async (name: string | undefined): Promise<NetnsRunner | undefined> =>
       name === undefined ? node : getOrCreate(places, name, () => innerPlace(name, node));
     /** The first problem of each owner. */
     const problems = new Map<string, KernelFacts>();
@@ -162,7 +162,7 @@ export class KernelReconciler {
         if (!problems.has(owner)) problems.set(owner, problem);
       if (!driver.creates || changed.length === 0) continue;
       // Later drivers configure what was created: a namespace, or a pair with an end on the node.
-      const created = new Set(changed.flatMap((each) => (each.kind === 'Netns' ? each.name : (each.in ?? []))));
+      const created = new Set(changed.flatMap((each) => (each.kind === 'NetnsRunner' ? each.name : (each.in ?? []))));
       const devices = changed.flatMap((each) =>
         each.kind === 'Veth'
           ? [each.name, each.peer]
@@ -172,9 +172,9 @@ export class KernelReconciler {
       );
       node.forget();
       for (const name of created) {
-        const place = await placeOf(name);
-        place?.forget();
-        if (place && driver.kinds.includes('Netns')) place.isNew = true;
+        const namespace = await placeOf(name);
+        namespace?.forget();
+        if (namespace && driver.kinds.includes('NetnsRunner')) namespace.isNew = true;
         await this.#events.forget(name);
       }
       const later = this.#drivers.slice(this.#drivers.indexOf(driver) + 1);
@@ -194,7 +194,7 @@ export class KernelReconciler {
    */
   async #check(
     part: Part,
-    place: Place | undefined,
+    namespace: NetnsRunner | undefined,
     blocked: ReadonlyMap<string, unknown>,
   ): Promise<readonly KernelObject[]> {
     const { onChanging, onChanged, log } = this.#options;
@@ -218,9 +218,9 @@ export class KernelReconciler {
     part.hasFailed = false;
     part.problems.clear();
     part.waitsFor.clear();
-    part.place = place && { path: place.path };
-    if (!place || (objects.length === 0 && !mayRemove)) return [];
-    const steps = await part.driver.plan(place, objects).catch((error: unknown): readonly Step[] => {
+    part.place = namespace && { path: namespace.path };
+    if (!namespace || (objects.length === 0 && !mayRemove)) return [];
+    const steps = await part.driver.plan(namespace, objects).catch((error: unknown): readonly Step[] => {
       for (const object of objects.length > 0 ? objects : [undefined]) fail(object, refusal(error));
       return [];
     });
@@ -228,7 +228,7 @@ export class KernelReconciler {
     const changes = steps.filter((step): step is Change => !('problem' in step) && mayChange(step.object));
     const touched = [...new Set(changes.flatMap(({ object }) => object ?? []))];
     for (const object of touched) onChanging?.(object);
-    const failures = await applyChanges(place, changes);
+    const failures = await applyChanges(namespace, changes);
     for (const [{ object }, error] of failures) fail(object, error);
     const done = changes.filter((change) => !failures.has(change));
     for (const { object } of done) onChanged?.(object);
@@ -274,9 +274,9 @@ export class KernelReconciler {
 }
 
 /** Another namespace than the node's; `undefined` if it is a pod's and is gone: the runtime's DEL can come later. */
-async function innerPlace(name: string, node: Place): Promise<Place | undefined> {
-  if (!isOfPod(name)) return new Place(await netnsPath(name), node);
-  return (await isPodNetns(name)) ? new Place(reachable(name), node) : undefined;
+async function innerPlace(name: string, node: NetnsRunner): Promise<NetnsRunner | undefined> {
+  if (!isOfPod(name)) return new NetnsRunner(await netnsPath(name), node);
+  return (await isPodNetns(name)) ? new NetnsRunner(reachable(name), node) : undefined;
 }
 
 const textOf = (change: Change): string => ('ip' in change ? `ip ${change.ip.join(' ')}` : change.text);
@@ -286,6 +286,6 @@ function sentenceOf(object: KernelObject | undefined, error: Error): string {
   const what = object ? `set up ${nameOf(object)}` : 'remove what it no longer needs';
   const stderr = error instanceof CommandError ? error.stderr.split('\n', 1)[0] : '';
   const needs = object?.kind === 'Table' && object.needs !== undefined ? ` ${object.needs}` : '';
-  const cure = /spawn \S+ ENOENT/.test(error.message) ? ' Install that program on the node.' : needs;
-  return `The agent cannot ${what}: ${(stderr || error.message).replace(/\.$/, '')}.${cure}`;
+  const fix = /spawn \S+ ENOENT/.test(error.message) ? ' Install that program on the node.' : needs;
+  return `The agent cannot ${what}: ${(stderr || error.message).replace(/\.$/, '')}.${fix}`;
 }

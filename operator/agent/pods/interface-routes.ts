@@ -14,7 +14,7 @@ import type { IpCommand } from '../../../src/kernel/batch.ts';
 import type { RouteJson } from '../../../src/kernel/listings.ts';
 import { interfaceTables } from '../../../src/kernel/marks.ts';
 import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
-import { bothFamilies, formatAddress } from '../../../src/net/address.ts';
+import { bothFamilies, type Family, formatAddress } from '../../../src/net/address.ts';
 import { formatCidr, parseCidr } from '../../../src/net/cidr.ts';
 import { asNetwork } from '../../../src/net/text.ts';
 import type { LinkAddress, PodRoute } from '../../../src/node/pods/pod-assignment.ts';
@@ -23,7 +23,7 @@ import { runCommand } from '../host/command.ts';
 import { reachable } from '../host/pod-netns.ts';
 import { runBatch } from '../kernel/drivers/ip.ts';
 
-/** An interface with its way out and the destinations that the pod reaches through it. */
+/** An interface with its gateway and the destinations that the pod reaches through it. */
 export type RoutedInterface = {
   readonly ifname: string;
   readonly addresses: readonly LinkAddress[];
@@ -33,7 +33,6 @@ export type RoutedInterface = {
 /** Priorities of the rules. That for packets from the first interface is also the number of its table. */
 const priorities = { kernel: '0', arriving: '100', first: interfaceTables.first, local: '2000' };
 
-type Family = (typeof bothFamilies)[number];
 const everywhere = { ipv4: '0.0.0.0/0', ipv6: '::/0' };
 const isOf = (family: Family, text: string): boolean => text.includes(':') === (family === 'ipv6');
 

@@ -1,7 +1,7 @@
 /** Sets the node's end of a pod's link up again when another program has set it down. OVN would still report the port as up. */
 import type { Log } from '../../../src/log.ts';
 import { Retrigger } from '../host/retrigger.ts';
-import { Place } from '../kernel/place.ts';
+import { NetnsRunner } from '../kernel/netns.ts';
 import { setHostEnds } from './pod-link.ts';
 import type { Sandbox } from './sandbox.ts';
 
@@ -17,7 +17,7 @@ export class LinkRepair {
   constructor(sandboxes: () => readonly Sandbox[], log: Log) {
     this.#sandboxes = sandboxes;
     const repair = async (): Promise<void> => {
-      const { links } = await new Place().network();
+      const { links } = await new NetnsRunner().network();
       const down = sandboxes().filter(({ hostInterface }) => links.get(hostInterface)?.up === false);
       if (down.length > 0) log.warn('links of pods are down; setting them up', { pods: down.map(({ pod }) => pod) });
       await setHostEnds(down, 'up');

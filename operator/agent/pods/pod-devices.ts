@@ -43,8 +43,8 @@ export async function withDevices(interfaces: PodInterfaces, options: DeviceOpti
     const virtualFunction = devices.find((id) => !taken.has(id));
     if (virtualFunction === undefined) {
       const has = `pod ${pod.namespace}/${pod.name} has ${devices.length} of ${device.resource}`;
-      const cure = 'request one for each such interface in resources.limits of its containers';
-      throw new CniError(cniCodes.refused, `no device is left for interface ${ifname}: ${has}; ${cure}`);
+      const fix = 'request one for each such interface in resources.limits of its containers';
+      throw new CniError(cniCodes.refused, `no device is left for interface ${ifname}: ${has}; ${fix}`);
     }
     taken.add(virtualFunction);
     return { ...each, sandbox: { ...sandbox, virtualFunction } };

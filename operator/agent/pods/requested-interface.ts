@@ -72,12 +72,12 @@ export async function refusePresent(wanted: Sandbox, present: readonly Sandbox[]
   const { containerId, netns, ifname, port } = wanted;
   const same = present.find((each) => each.containerId === containerId && each.port === port);
   if (same) {
-    const cure =
+    const fix =
       'name each NetworkAttachment once, and only such with provision: OnRequest. For a second interface in the same Subnet, create a second NetworkAttachment with another spec.interface';
-    throw new CniError(cniCodes.refused, `the pod has this interface already, as ${same.ifname}: ${cure}`);
+    throw new CniError(cniCodes.refused, `the pod has this interface already, as ${same.ifname}: ${fix}`);
   }
   if (await observePodLink(netns, ifname)) {
-    const cure = 'ask for another name, for example storage@net2 in the annotation k8s.v1.cni.cncf.io/networks';
-    throw new CniError(cniCodes.refused, `the pod has another interface ${ifname} already: ${cure}`);
+    const fix = 'ask for another name, for example storage@net2 in the annotation k8s.v1.cni.cncf.io/networks';
+    throw new CniError(cniCodes.refused, `the pod has another interface ${ifname} already: ${fix}`);
   }
 }

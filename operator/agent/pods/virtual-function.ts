@@ -23,7 +23,7 @@ const representorPort = /^pf[0-9]+vf([0-9]+)$/;
 const aliasPattern = /^subnetes:([^/]+)\/([^/]+)$/;
 
 /** Where a function goes. */
-export type FunctionPlace = {
+export type FunctionLocation = {
   /** The name of its representor while it is lent. */
   readonly hostInterface: string;
   /** Path of the pod's network namespace, as the agent reaches it. */
@@ -41,7 +41,7 @@ export type FunctionPlace = {
  */
 export async function lendFunction(
   address: string,
-  { hostInterface, netns, ifname, mtu }: FunctionPlace,
+  { hostInterface, netns, ifname, mtu }: FunctionLocation,
   root: string,
   options: CommandOptions = {},
 ): Promise<void> {
@@ -65,7 +65,7 @@ export async function lendFunction(
  */
 export async function takeFunctionBack(
   hostInterface: string,
-  pod?: Pick<FunctionPlace, 'netns' | 'ifname'>,
+  pod?: Pick<FunctionLocation, 'netns' | 'ifname'>,
 ): Promise<void> {
   const [, name, representor] = aliasPattern.exec(await aliasOf(hostInterface)) ?? [];
   if (name === undefined || representor === undefined) return;

@@ -18,10 +18,10 @@ export function calicoAddressWarning(
   networks: readonly NodeNetwork[],
 ): string | undefined {
   const attachments = new Map(networks.map(({ metadata, status }) => [metadata.name, status?.attachments]));
-  const cables = parseCidrs(Object.values(internalRanges.nodeCables));
+  const veths = parseCidrs(Object.values(internalRanges.nodeVeths));
   const affected = nodes.filter(({ metadata }) => {
     const joined = (attachments.get(metadata.name) ?? []).flatMap(({ addresses = [] }) => addresses);
-    const ours = [...joined.flatMap((text) => parseAddress(text) ?? []).map(networkOfOne), ...cables];
+    const ours = [...joined.flatMap((text) => parseAddress(text) ?? []).map(networkOfOne), ...veths];
     return annotations.some((key) => isInRanges(ours, metadata.annotations?.[key]?.split('/')[0] ?? ''));
   });
   if (affected.length === 0) return undefined;

@@ -26,7 +26,7 @@ export interface ClusterFlags extends Impersonation {
 /** There is no kubeconfig at all: some commands can do without a cluster. */
 export class NoKubeconfig extends UsageError {}
 
-/** The connection that the command line and the environment choose. @throws an error that names the file and the cure */
+/** The connection that the command line and the environment choose. @throws an error that names the file and the fix */
 export async function connectionOf(
   flags: ClusterFlags,
   environment: Environment = process.env,

@@ -66,7 +66,7 @@ function endOfSupport(version: string): string {
   return `${2000 + Number(year) + (isLongTerm ? 3 : 1)}-${month}`;
 }
 
-/** Names the release, with the cure if it is out of support. */
+/** Names the release, with the fix if it is out of support. */
 export function describeRelease(release: OvnRelease): string {
   const { version, supported, supportedUntil } = release;
   if (supported) return `OVN ${version}`;

@@ -23,10 +23,10 @@ export function podTrouble(pod: PodState, hasRestarted: (container: ContainerSta
     const { name, image, state, lastState, restartCount } = container;
     const { reason = '', message = '' } = state?.waiting ?? {};
     if (/ImagePull|ErrImage|InvalidImageName/.test(reason)) {
-      const cure = /no match for platform/.test(message)
+      const fix = /no match for platform/.test(message)
         ? otherArchitecture
         : 'push the image there, import it on the node, or name another with --registry or --image; if the registry needs a login, give --image-pull-secret';
-      return { gravity: 'wrong', message: `node ${spec.nodeName} can't pull ${image}: ${cure}` };
+      return { gravity: 'wrong', message: `node ${spec.nodeName} can't pull ${image}: ${fix}` };
     }
     if (/^CreateContainer/.test(reason)) return { gravity: 'wrong', message: `pod ${metadata.name}: ${message}` };
     const exit = state?.terminated ?? (state?.waiting && lastState?.terminated);

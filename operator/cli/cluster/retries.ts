@@ -9,7 +9,7 @@ import { progress } from '../report.ts';
 
 /** Repeats requests that are safe to repeat. */
 export class Retries {
-  /** A likely cause of an API server that does not answer at all, with its cure. */
+  /** A likely cause of an API server that does not answer at all, with its fix. */
   advice: string | undefined;
   readonly #seconds: number;
   readonly #signal: AbortSignal;

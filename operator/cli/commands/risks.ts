@@ -31,7 +31,7 @@ export const riskObjects = (
   nodeNetworks: all('NodeNetwork'),
 });
 
-/** A sentence with cause and cure for each risk. */
+/** A sentence with cause and fix for each risk. */
 export const risksOf = (facts: RiskFacts): readonly string[] =>
   [
     singleController,

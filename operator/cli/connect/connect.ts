@@ -170,8 +170,8 @@ async function carryOut(
     : [];
   if (flags.invite !== undefined) {
     const reply = invitations.at(-1)?.isReply ? '' : ' --invite REPLY';
-    const cure = `That admin runs: subnetes connect --accept FILE${reply}`;
-    lines.push(`Send ${flags.invite} to the admin of ${peer}, privately: it holds a token. ${cure}`);
+    const fix = `That admin runs: subnetes connect --accept FILE${reply}`;
+    lines.push(`Send ${flags.invite} to the admin of ${peer}, privately: it holds a token. ${fix}`);
   }
   if (received && !connected)
     lines.push(

@@ -16,7 +16,7 @@ import type { Finding } from './preflight.ts';
 
 /** Talos gives the kubelet the lowest address of any interface. Kubernetes does not show whether the admin has limited that choice. */
 export function talosFindings(nodes: readonly NodeObject[], joinCidrs: readonly string[]): readonly Finding[] {
-  const ours = parseCidrs([...joinCidrs, internalRanges.nodeCables.ipv6]);
+  const ours = parseCidrs([...joinCidrs, internalRanges.nodeVeths.ipv6]);
   const affected = nodes
     .filter(isOwn)
     .filter(isTalos)

@@ -13,7 +13,7 @@ function containerToolOf(node: NodeObject): string | undefined {
 }
 
 /**
- * The cure for nodes whose NIC is a veth; `undefined` unless the datapath is the userspace one. A veth passes on packets with unfinished
+ * The fix for nodes whose NIC is a veth; `undefined` unless the datapath is the userspace one. A veth passes on packets with unfinished
  * checksums, and the node drops them after they have crossed that datapath.
  */
 export function checksumAdvice(nodes: readonly NodeObject[], { ovn }: InstallSettings): string | undefined {

@@ -34,7 +34,7 @@ export const member = (object: unknown, name: string): unknown =>
 
 /**
  * @param place the ConfigMap, for messages
- * @throws UsageError with the cure, for a network that nodes with Subnetes can't join
+ * @throws UsageError with the fix, for a network that nodes with Subnetes can't join
  */
 export function flannelNetwork(set: DaemonSetObject, text: string, place: string): FlannelNetwork {
   if (flagOf(set, 'kube-subnet-mgr') !== 'true')
@@ -49,9 +49,9 @@ export function flannelNetwork(set: DaemonSetObject, text: string, place: string
   const where = `${configurationKey} of ConfigMap ${place}`;
   const configuration = parsed(text, where);
   const backend = member(configuration, 'Backend');
-  const refuse = (cause: string, cure: string): never => {
+  const refuse = (cause: string, fix: string): never => {
     throw new UsageError(
-      `${cause}: ${cure} in ${where}, then restart the nodes one by one. Pods may not reach other nodes until all are restarted`,
+      `${cause}: ${fix} in ${where}, then restart the nodes one by one. Pods may not reach other nodes until all are restarted`,
     );
   };
   const type = member(backend, 'Type') ?? 'udp';

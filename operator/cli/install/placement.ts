@@ -34,7 +34,7 @@ export function placementFindings(nodes: readonly NodeObject[], settings: Instal
   );
   const replicas = controllerReplicas(nodes, settings);
   if (trusted.length >= replicas) return [];
-  const cure = `the value controller.nodeSelector${selectsAllNodes ? ' and --database-selector' : ''}`;
-  const message = `${replicas - trusted.length} of ${replicas} controllers will run on a worker, and root on such a node controls the whole network: choose nodes that you trust with ${cure}`;
+  const fix = `the value controller.nodeSelector${selectsAllNodes ? ' and --database-selector' : ''}`;
+  const message = `${replicas - trusted.length} of ${replicas} controllers will run on a worker, and root on such a node controls the whole network: choose nodes that you trust with ${fix}`;
   return [{ check: 'placement', level: 'warning', message }];
 }

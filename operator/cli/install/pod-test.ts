@@ -26,7 +26,7 @@ import { progress } from '../report.ts';
 import { untilSchedulable } from './leftovers.ts';
 import { reportedProblem } from './own-conditions.ts';
 import { dnsCheck, type Path, pathsToTest, testNodes } from './pod-test-paths.ts';
-import { folderCure } from './ready-nodes.ts';
+import { folderFix } from './ready-nodes.ts';
 
 /** Of all that a test makes. */
 export const testLabels = { [temporaryLabel]: 'install' };
@@ -186,7 +186,7 @@ async function startTrouble(api: Api, pod: PodState, settings: InstallSettings):
   // Each attempt has a new sandbox.
   const words = event.message.replace(/ "?[0-9a-f]{64}"?/g, '');
   const reported = await reportedProblem(api, [nodeName]);
-  const more = reported === undefined ? folderCure(words, settings) : `\n${reported}`;
+  const more = reported === undefined ? folderFix(words, settings) : `\n${reported}`;
   return hasNetwork
     ? {
         gravity: 'usual',

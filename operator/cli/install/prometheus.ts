@@ -61,13 +61,13 @@ async function findingOf(api: Api, { metrics }: InstallSettings, part: Part): Pr
     'kubernetes.io/metadata.name': systemNamespace,
     ...(await api.find(namespaces, systemNamespace))?.metadata.labels,
   };
-  const cures = (await serversOf(api)).map(({ metadata: { namespace, name }, spec }) => {
+  const fixes = (await serversOf(api)).map(({ metadata: { namespace, name }, spec }) => {
     const [ofObjects, ofNamespaces] = [spec[`${prefix}Selector`], spec[`${prefix}NamespaceSelector`]];
     if (ofNamespaces ? !selects(ofNamespaces, namespaceLabels) : namespace !== systemNamespace)
       return `let spec.${prefix}NamespaceSelector of ${namespace}/${name} select ${systemNamespace}`;
     if (ofObjects && selects(ofObjects, { ...installationLabels, ...metrics?.labels })) return undefined;
     return `make the value metrics.labels and spec.${prefix}Selector of ${namespace}/${name} match`;
   });
-  if (cures.length === 0 || cures.includes(undefined)) return undefined;
-  return { check: 'metrics', level: 'warning', message: `no Prometheus selects the ${manifest.kind}: ${cures[0]}` };
+  if (fixes.length === 0 || fixes.includes(undefined)) return undefined;
+  return { check: 'metrics', level: 'warning', message: `no Prometheus selects the ${manifest.kind}: ${fixes[0]}` };
 }

@@ -41,11 +41,11 @@ export function readyNodes(
 /** The kubelet's message about a node whose agent is ready, with what to do. */
 export function kubeletCause(node: NodeObject, settings: InstallSettings): string {
   const { message = 'nothing' } = conditionOf(node, 'Ready') ?? {};
-  return `the kubelet of node ${node.metadata.name} says "${message}"${folderCure(message, settings)}`;
+  return `the kubelet of node ${node.metadata.name} says "${message}"${folderFix(message, settings)}`;
 }
 
 /** The end of a sentence about a message of the container runtime: which folder to correct, if that is the cause. */
-export function folderCure(message: string, settings: InstallSettings): string {
+export function folderFix(message: string, settings: InstallSettings): string {
   const { configurations, plugins } = pathsOf(settings);
   const [, folder] = /failed to find plugin .* in path \[([^\] ]+)/.exec(message) ?? [];
   if (folder !== undefined && folder !== plugins)

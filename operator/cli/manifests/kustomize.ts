@@ -90,7 +90,7 @@ const builders = [
 ] as const;
 
 async function run(folder: string, args: readonly string[], maxBuffer: number): Promise<Buffer> {
-  const cure = (): string => {
+  const fix = (): string => {
     const flag = [folder, ...partsOf(folder)].some((each) => contentOf(each).helmCharts) ? '--enable-helm ' : '';
     return `Build it as you deploy it, and give - as the path: kubectl kustomize ${flag}${folder} | subnetes … -`;
   };
@@ -100,8 +100,8 @@ async function run(folder: string, args: readonly string[], maxBuffer: number): 
     } catch (error) {
       const { code, stderr = '', message } = error as NodeJS.ErrnoException & { readonly stderr?: Buffer };
       if (code !== 'ENOENT')
-        throw new UsageError(`${program} can't build ${folder}: ${String(stderr).trim() || message}\n${cure()}`);
+        throw new UsageError(`${program} can't build ${folder}: ${String(stderr).trim() || message}\n${fix()}`);
     }
   }
-  throw new UsageError(`${folder} needs kustomize, but neither kustomize nor kubectl is installed.\n${cure()}`);
+  throw new UsageError(`${folder} needs kustomize, but neither kustomize nor kubectl is installed.\n${fix()}`);
 }

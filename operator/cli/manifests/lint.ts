@@ -77,9 +77,9 @@ function summary(manifests: readonly NamedManifest[], findings: readonly LintFin
   const files = manifests.filter(({ file }) => file !== '-');
   const fixable = files.flatMap(({ documents }) => documents.flatMap(corrections)).length;
   const limit = files.some(({ isBuilt }) => isBuilt) ? ', but not a value that a variable or a JSON patch sets' : '';
-  const cure =
+  const fix =
     fixable === 0 ? '' : ` "subnetes lint --fix" corrects ${fixable === 1 ? 'one' : fixable} of them${limit}.`;
-  return `${checked}: ${count('error')}, ${count('warning')}.${cure}`;
+  return `${checked}: ${count('error')}, ${count('warning')}.${fix}`;
 }
 
 /** Writes corrections into the files. */

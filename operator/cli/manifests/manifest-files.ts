@@ -164,12 +164,12 @@ function tellUnused(roots: readonly string[], inputs: readonly Input[], found: r
 }
 
 /** Says which objects get a namespace that the user has not named. */
-export function tellAssumed(manifests: readonly ManifestFile[], namespace: string, cure = 'name it with -n'): void {
+export function tellAssumed(manifests: readonly ManifestFile[], namespace: string, fix = 'name it with -n'): void {
   const objects = manifests.flatMap(({ documents }) => documents.map(({ object }) => object)).filter(lacksNamespace);
   if (objects.length === 0) return;
   const names = some(objects.map(({ kind, metadata }) => `${kind}/${metadata.name}`));
   const subject = `${counted(objects.length, 'object')} without one (${names})`;
-  progress('warning', `assuming namespace ${namespace} for ${subject}. If you deploy to another, ${cure}`);
+  progress('warning', `assuming namespace ${namespace} for ${subject}. If you deploy to another, ${fix}`);
 }
 
 /** A finding, with the object that it is about. */

@@ -58,7 +58,7 @@ export interface Need {
 export const commandFor = ({ metadata }: NodeObject, to: Network): string =>
   `subnetes move ${metadata.name}${to === 'Flannel' ? ' --back' : ''}`;
 
-/** Why a node may not move now, with the cure. */
+/** Why a node may not move now, with the fix. */
 export function refusalOf(
   node: NodeObject,
   to: Network,

@@ -174,9 +174,9 @@ function failureOf({ name, own, server, secret }: Source, error: unknown): Findi
       message: `Cluster ${name} ${refusal} the token in Secret ${secret}. ${stays} Run subnetes connect again.`,
     };
   }
-  const unreachable = (cause: string, cure: string): Finding => ({
+  const unreachable = (cause: string, fix: string): Finding => ({
     reason: 'ClusterUnreachable',
-    message: `The API server of cluster ${name} at ${server} ${cause}. ${stays} ${cure}`,
+    message: `The API server of cluster ${name} at ${server} ${cause}. ${stays} ${fix}`,
   });
   if (status === 404)
     return unreachable('knows no RemoteClusters', 'Install this release of Subnetes there, or correct spec.server.');

@@ -34,7 +34,7 @@ type Named = NonNullable<NetworkConfig['spec']['database']>;
 /**
  * The access to use; waits for the NetworkConfig when the command line names no northbound database.
  * @param onMove called, until the signal, whenever the NetworkConfig names other servers. The result's lists follow too.
- * @throws Error with the cure for an endpoint that may not be used
+ * @throws Error with the fix for an endpoint that may not be used
  */
 export async function databaseAccess(
   client: KubeClient,

@@ -10,8 +10,8 @@ import {
   systemNamespace,
 } from '../../../src/api/index.ts';
 import { answerOf, type PassAnswer, packetAnswer } from '../../../src/explain/trace/answer.ts';
-import { doorAnswer } from '../../../src/explain/trace/door-answer.ts';
-import { doorQuestion } from '../../../src/explain/trace/doors.ts';
+import { entryPointAnswer } from '../../../src/explain/trace/entry-point-answer.ts';
+import { entryPointQuestion } from '../../../src/explain/trace/entry-points.ts';
 import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
 import { type Packet, packetOf } from '../../../src/explain/trace/packet.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
@@ -89,12 +89,12 @@ export class Inspections {
   async #answer(namespace: string, { spec }: Inspection): Promise<Answer | Finding> {
     if (spec.object) return this.#rows(namespace, spec.object);
     const { world } = this.#context.store;
-    const question = doorQuestion(world, namespace, spec.packet!) ?? packetOf(world, namespace, spec.packet!);
+    const question = entryPointQuestion(world, namespace, spec.packet!) ?? packetOf(world, namespace, spec.packet!);
     if ('reason' in question) return question;
     try {
       const trace = (packet: Packet) => this.#trace(namespace, packet);
       return await ('passages' in question
-        ? doorAnswer(world, namespace, question, trace)
+        ? entryPointAnswer(world, namespace, question, trace)
         : packetAnswer(world, namespace, question, trace));
     } catch (error) {
       if (!(error instanceof OvnTraceError)) throw error;

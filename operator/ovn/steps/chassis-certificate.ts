@@ -44,8 +44,8 @@ async function replaceIf(states: readonly CertificateState[]): Promise<void> {
 
 function complain({ message, code, path }: NodeJS.ErrnoException): void {
   const isWiped = code === 'ENOENT' && path?.startsWith(ownFile);
-  const cure = isWiped ? '. Its folder on the node was deleted: delete this pod, and the next one creates it' : '';
-  console.error(`no certificate for this node's chassis: ${message}${cure}`);
+  const fix = isWiped ? '. Its folder on the node was deleted: delete this pod, and the next one creates it' : '';
+  console.error(`no certificate for this node's chassis: ${message}${fix}`);
 }
 
 /** Before ovn-controller starts. The API server may be starting too, and the kubelet would restart the container ever later. */

@@ -1,6 +1,6 @@
 /**
  * A veth delivers packets with unfinished checksums, and tells only the kernel so. After the userspace datapath has passed them on, the node drops
- * them, and nobody can reach it to undo that. Only the veth's other end can be cured, which is outside the node.
+ * them, and nobody can reach it to undo that. Only the veth's other end can be fixed, which is outside the node.
  */
 import { readFile } from 'node:fs/promises';
 import { isNicTaken, takenNic } from './nic.ts';

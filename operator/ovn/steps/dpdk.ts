@@ -71,15 +71,15 @@ export async function configureDpdk(): Promise<void> {
   await vsctl(...entries('external_ids', { [dpdkKeys.claim]: randomUUID() }));
   const text = (await externalIds()).get(dpdkKeys.running) ?? '';
   const { nic, address } = parsed<DpdkSettings>(text) ?? {};
-  const cure = `See the log of its pod of openvswitch-dpdk, and then restart that: ${dpdkRestart(node)}`;
+  const fix = `See the log of its pod of openvswitch-dpdk, and then restart that: ${dpdkRestart(node)}`;
   let refusal: Refusal | undefined;
   if ((await setting('Open_vSwitch', '.', 'dpdk_initialized')) !== 'true')
-    refusal = { reason: 'DPDKUnavailable', message: `DPDK has not started on node ${node}. ${cure}` };
+    refusal = { reason: 'DPDKUnavailable', message: `DPDK has not started on node ${node}. ${fix}` };
   await configureSwitch(async () => {
     if (!nic) await takeNic(process.env.NODE_ADDRESS ?? '');
     const error = nic && !refusal ? await driveNic(nic, `${address}/${nic.prefixLength}`) : undefined;
     if (error !== undefined) {
-      const message = `DPDK cannot drive NIC ${nic?.pciAddress ?? nic?.interface} of node ${node}: ${error}. ${cure}`;
+      const message = `DPDK cannot drive NIC ${nic?.pciAddress ?? nic?.interface} of node ${node}: ${error}. ${fix}`;
       refusal = { reason: 'NICNotUsable', message };
     }
     await note({ [dpdkKeys.problem]: refusal && problemOf(text, refusal) });

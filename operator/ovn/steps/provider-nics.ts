@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { batchText, type IpCommand } from '../../../src/kernel/batch.ts';
 import { deviceOf, listingOf } from '../../../src/kernel/listings.ts';
 import { uplinkShieldTable } from '../../../src/kernel/marks.ts';
-import { bringUp, type Card, cardOf, merged, takeAway } from '../../../src/kernel/nic.ts';
+import { bringUp, merged, type Nic, nicOf, takeAway } from '../../../src/kernel/nic.ts';
 import type { UplinkMemory } from '../../../src/node/facts.ts';
 import { bridgeKeys } from '../../../src/node/ownership.ts';
 import { parsed } from '../databases/record.ts';
@@ -16,8 +16,8 @@ import { type StoredMap, storedRows } from './switch-file.ts';
 interface Uplink {
   readonly bridge: string;
   readonly memory: UplinkMemory;
-  readonly onBridge: Card;
-  readonly onNic: Card;
+  readonly onBridge: Nic;
+  readonly onNic: Nic;
 }
 
 const isUserspace = ({ bridge }: Uplink): boolean => existsSync(`/sys/class/net/${bridge}/tun_flags`);
@@ -25,7 +25,7 @@ const isUserspace = ({ bridge }: Uplink): boolean => existsSync(`/sys/class/net/
 const ip = (commands: readonly IpCommand[]): Promise<string> =>
   run('ip', ['-j', '-force', '-batch', '-'], batchText(commands));
 
-async function observe(device: string): Promise<Card | undefined> {
+async function observe(device: string): Promise<Nic | undefined> {
   if (!existsSync(`/sys/class/net/${device}`)) return undefined;
   const shown = deviceOf(
     device,
@@ -36,7 +36,7 @@ async function observe(device: string): Promise<Card | undefined> {
       ]),
     ),
   );
-  return shown && cardOf(shown);
+  return shown && nicOf(shown);
 }
 
 /** Acts on each bridge that the kernel has, unless its NIC is shared. A failure of one does not hold up the others. */

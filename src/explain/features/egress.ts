@@ -1,9 +1,9 @@
-/** What people see of the ways out of a Vpc: ProviderNetworks, Gateways, Egresses and floating addresses. */
+/** What people see of the egress paths of a Vpc: ProviderNetworks, Gateways, Egresses and floating addresses. */
 
 import type { Egress, Gateway, IP } from '../../api/index.ts';
 import { keyOf } from '../../model/facts.ts';
-import { egressWay } from '../../topology/egress/egress-gateways.ts';
-import { floatingWay } from '../../topology/gateways/floating-addresses.ts';
+import { resolvedEgress } from '../../topology/egress/egress-gateways.ts';
+import { resolvedFloatingIP } from '../../topology/gateways/floating-addresses.ts';
 import { providerNodes } from '../../topology/uplinks/provider-networks.ts';
 import { idsOf } from '../causes.ts';
 import type { Cluster, FeatureView } from '../feature-view.ts';
@@ -61,12 +61,17 @@ function gatewayEntry({ metadata, spec, status }: Gateway): GatewayEntry {
 
 function egressEntry(world: Cluster['world'], { metadata, spec }: Egress): EgressEntry {
   const { name } = metadata;
-  return { name, vpc: world.derive(egressWay, name)?.vpc, gateways: spec.gateways, destinations: spec.destinations };
+  return {
+    name,
+    vpc: world.derive(resolvedEgress, name)?.vpc,
+    gateways: spec.gateways,
+    destinations: spec.destinations,
+  };
 }
 
 function floatingEntry(world: Cluster['world'], { metadata, spec, status }: IP): FloatingEntry {
   const { name, namespace = 'default' } = metadata;
-  const way = world.derive(floatingWay, keyOf(metadata));
+  const floating = world.derive(resolvedFloatingIP, keyOf(metadata));
   const held = [status?.ipv4, status?.ipv6].flatMap((address) => address || []);
   return {
     name,
@@ -74,6 +79,6 @@ function floatingEntry(world: Cluster['world'], { metadata, spec, status }: IP):
     subnet: spec.subnet,
     addresses: held.length > 0 ? held : (spec.addresses ?? []),
     target: spec.target && { kind: spec.target.kind, name: spec.target.name },
-    gateway: way.state === 'leads' ? way.gateway.name : status?.gateway,
+    gateway: floating.state === 'leads' ? floating.gateway.name : status?.gateway,
   };
 }

@@ -3,7 +3,7 @@
 import { importOfService } from '../../model/clusters/service-exports.ts';
 import { podsOfNamespace } from '../../model/indexes.ts';
 import { familyName } from '../../net/address.ts';
-import { closedDoors, closedDoorText } from '../../preview/doors.ts';
+import { closedEntryPoints, closedEntryPointText } from '../../preview/entry-points.ts';
 import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
 import { serviceRefusal } from '../../topology/services/role-refusal.ts';
 import { endpointsOfService, routesTo } from '../../topology/services/services.ts';
@@ -16,18 +16,20 @@ export const servicesView: FeatureView<object, { readonly note?: string }> = {
   why: {
     read(cluster, id) {
       const [kind, key] = splitId(id);
-      return kind === 'Service' ? doorNote(cluster, key) : {};
+      return kind === 'Service' ? entryPointNote(cluster, key) : {};
     },
   },
   faults: { Service: serviceFault },
 };
 
-function doorNote(cluster: Cluster, key: string): { readonly note?: string } {
-  const doors = cluster.world
+function entryPointNote(cluster: Cluster, key: string): { readonly note?: string } {
+  const entryPoints = cluster.world
     .derive(endpointsOfService, key)
-    .flatMap(({ pod }) => (pod ? closedDoors(cluster, `${pod.namespace}/${pod.name}`) : []))
+    .flatMap(({ pod }) => (pod ? closedEntryPoints(cluster, `${pod.namespace}/${pod.name}`) : []))
     .filter(({ service }) => service === key);
-  const sentences = new Set(doors.map((door) => `The policies of its pods ${closedDoorText(door)}.`));
+  const sentences = new Set(
+    entryPoints.map((entryPoint) => `The policies of its pods ${closedEntryPointText(entryPoint)}.`),
+  );
   return sentences.size > 0 ? { note: [...sentences].join(' ') } : {};
 }
 
@@ -58,11 +60,11 @@ function serviceFault({ world, objects }: KnownCluster, key: string): Fault | un
   const families = new Set(silent.map(({ family }) => familyName(family)));
   const over = families.size < service.clusterIPs.length ? ` over ${[...families].join()}` : '';
   const imported = importOfService(service)?.split('/')[1];
-  const cure =
+  const fix =
     (imported && `It stands for an import: subnetes why serviceimport ${imported} -n ${namespace}`) ??
     mistakeOf(ports) ??
     `See its endpoints: kubectl -n ${namespace} get endpointslices -l kubernetes.io/service-name=${name}`;
   return cause(
-    `No ready pod answers on ${ports.map(({ protocol, port }) => `${protocol} ${port}`).join(', ')}${over}. ${cure}`,
+    `No ready pod answers on ${ports.map(({ protocol, port }) => `${protocol} ${port}`).join(', ')}${over}. ${fix}`,
   );
 }

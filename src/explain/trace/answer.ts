@@ -9,7 +9,7 @@ import type { World } from '../../store/store.ts';
 import { portOf } from '../../topology/addressing/ip.ts';
 import { isUnrequested } from '../../topology/attachments/attachments.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
-import { doorAddresses } from '../../topology/services/node-doors.ts';
+import { entryPointAddresses } from '../../topology/services/node-entry-points.ts';
 import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
 import { type AgreedPeering, agreedPeering, isLinkUp } from '../../topology/services/remote-peerings.ts';
 import { attachedVpcOf, serviceRoutes } from '../../topology/services/services.ts';
@@ -193,7 +193,8 @@ const isTranslated = ({ steps }: OvnTrace): boolean =>
 /** Whether the packet ends at the node port of a node that has no endpoint for it. */
 function isLeftWithoutEndpoint({ world, packet: { vpc, to } }: Story, node: string | undefined): boolean {
   const key = to.key ?? '';
-  if (!world.derive(doorAddresses, vpc).has(to.address) || !world.get('Service', key)?.externalLocal) return false;
+  if (!world.derive(entryPointAddresses, vpc).has(to.address) || !world.get('Service', key)?.externalLocal)
+    return false;
   return !world.derive(serviceRoutes, key).some(({ local }) => local.some((endpoint) => endpoint.node === node));
 }
 

@@ -5,7 +5,7 @@ import { isInRanges, overlaps } from '../../net/cidr.ts';
 import { parseLooseCidr } from '../../net/loose.ts';
 import { privateRanges } from '../../net/private-ranges.ts';
 import { familyOfText } from '../../net/text.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import { portText } from '../../preview/words.ts';
 import { ipPhase } from '../../topology/addressing/ip.ts';
 import { routerPriority } from '../../topology/egress/priorities.ts';
@@ -53,7 +53,7 @@ function byAcl(story: Story, { owner, priority, labels }: AclRow, { pipeline, st
     const text = `Dropped by ${names.of(kind, key)}: its ${direction} rule ${Number(index) + 1} denies ${traffic} from ${sender} to ${names.end(packet.to)}.`;
     return plain(text, [[kind, key]]);
   }
-  if (priority === aclPlaces.isolation.priority) return byPrivateSubnet(story, key);
+  if (priority === aclPriorities.isolation.priority) return byPrivateSubnet(story, key);
   // Source ranges count before load balancing. After it, an ACL drops what no load balancer took.
   const isBeforeBalancing = pipeline.side === 'ingress' && !stage.includes('_after_lb');
   if (isBeforeBalancing && packet.to.kind === 'Service' && labels.size === 0 && isServed(story))
@@ -94,13 +94,13 @@ function byIsolation({ world, names, packet }: Story, { side, inport, outport }:
     direction === 'egress' &&
     other.kind === 'Service' &&
     policies.some((policy) => namesAddress(world, policy, other.address));
-  const cure = isByAddress
+  const fix = isByAddress
     ? `${onPort(packet)}. A rule has the address ${other.address}, but policies see the pods behind a Service: select these.`
     : asPoliciesSee(
         { world, names, packet },
         policies.flatMap((policy) => writtenPorts(world, policy, direction)),
       );
-  const text = `Dropped by ${shown.join(' and ')}: ${rule} ${names.end(other)} ${cure}`;
+  const text = `Dropped by ${shown.join(' and ')}: ${rule} ${names.end(other)} ${fix}`;
   return plain(text, policies);
 }
 

@@ -13,7 +13,7 @@ import { forwardedByHop } from '../../topology/peerings/forwarding.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { platformPeers } from '../../topology/platform-access/reach.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
-import { hostPortsAt, serviceWithNodePort } from '../../topology/services/node-doors.ts';
+import { hostPortsAt, serviceWithNodePort } from '../../topology/services/node-entry-points.ts';
 import { platformRoutes } from '../../topology/services/platform-services.ts';
 import { serviceInVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService } from '../../topology/services/services.ts';
@@ -138,8 +138,8 @@ export function behindNodePort(
   if (service !== undefined) return { address, kind: 'Service', key: service };
   const key = world.all('HostPorts').find((each) => {
     const pod = world.get('Pod', each);
-    const doors = pod?.node === node ? hostPortsAt(world, pod, address) : [];
-    return doors.some((door) => door.protocol === protocol && door.port === port);
+    const entryPoints = pod?.node === node ? hostPortsAt(world, pod, address) : [];
+    return entryPoints.some((entryPoint) => entryPoint.protocol === protocol && entryPoint.port === port);
   });
   return key === undefined ? undefined : { address, kind: 'Pod', key };
 }

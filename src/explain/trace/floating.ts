@@ -5,7 +5,7 @@ import { parseAddress } from '../../net/address.ts';
 import { macOf } from '../../net/mac.ts';
 import { physicalPortName } from '../../northbound/names.ts';
 import type { World } from '../../store/store.ts';
-import { floatingWay } from '../../topology/gateways/floating-addresses.ts';
+import { resolvedFloatingIP } from '../../topology/gateways/floating-addresses.ts';
 import type { End } from './ends.ts';
 
 /** Where such a packet enters, and where it leads. */
@@ -26,15 +26,15 @@ export function floatingEntry(
     for (const key of world.list(ipsByAddress, subnet, address)) {
       const { meta, spec } = world.get('IP', key)!;
       if (!spec.floating || !mayAsk(meta.namespace)) continue;
-      const way = world.derive(floatingWay, key);
-      if (way.state !== 'leads') continue;
+      const floating = world.derive(resolvedFloatingIP, key);
+      if (floating.state !== 'leads') continue;
       // The Gateway's port has one MAC address for both families.
-      const [router] = way.gateway.addresses;
+      const [router] = floating.gateway.addresses;
       if (router === undefined) continue;
       const pod = `${meta.namespace}/${spec.target!.name}`;
       return {
-        vpc: way.vpc,
-        receiver: { address, kind: 'Pod', key: pod, ip: way.ip },
+        vpc: floating.vpc,
+        receiver: { address, kind: 'Pod', key: pod, ip: floating.ip },
         inport: physicalPortName(subnet),
         destinationMac: macOf(parseAddress(router)!),
       };

@@ -4,14 +4,14 @@ import { defaultName, type InspectionPacket } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { PodFacts } from '../../model/kubernetes/kubernetes.ts';
 import { familyOf } from '../../net/address.ts';
-import { vpcOfPod } from '../../preview/doors.ts';
+import { vpcOfPod } from '../../preview/entry-points.ts';
 import { addressIn } from '../../preview/plan/reach-probes.ts';
 import { platformRefusal } from '../../preview/platform-access.ts';
 import { type Party, partyPodOf, policyVerdict } from '../../preview/policy-verdict.ts';
 import type { World } from '../../store/store.ts';
 import { platformVpcAt } from '../../topology/platform-access/ranges.ts';
 import { isAgainstPlatformAccess } from '../../topology/platform-access/reach.ts';
-import { hostPortsAt } from '../../topology/services/node-doors.ts';
+import { hostPortsAt } from '../../topology/services/node-entry-points.ts';
 import { serviceRoutes } from '../../topology/services/services.ts';
 import { candidates } from '../../topology/subnets/subnet-selection.ts';
 import type { PacketAnswer } from './answer.ts';
@@ -88,11 +88,11 @@ function targetOf(world: World<Inputs>, end: End, { protocol, port }: Transport)
   const { kind, key = '' } = behind ?? end;
   if (kind !== 'Service') {
     const pod = kind === 'Pod' ? world.get('Pod', key) : undefined;
-    const doors = behind && pod ? hostPortsAt(world, pod, address) : [];
+    const entryPoints = behind && pod ? hostPortsAt(world, pod, address) : [];
     return {
       address,
       port,
-      ...doors.find((door) => door.protocol === protocol && door.port === port)?.targets[0],
+      ...entryPoints.find((entryPoint) => entryPoint.protocol === protocol && entryPoint.port === port)?.targets[0],
       pod,
     };
   }

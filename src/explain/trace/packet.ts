@@ -34,7 +34,7 @@ import { joinNetworkOf } from '../../topology/join-network/join-network.ts';
 import { serviceLinkPorts, serviceLinkRouter } from '../../topology/node-links/service-links.ts';
 import { clusterName } from '../../topology/peerings/remote.ts';
 import type { GatewayServing } from '../../topology/services/gateway-services.ts';
-import { doorAddresses, exposedAtNodePort } from '../../topology/services/node-doors.ts';
+import { entryPointAddresses, exposedAtNodePort } from '../../topology/services/node-entry-points.ts';
 import { offeredServices } from '../../topology/services/offered-services.ts';
 import { type AgreedPeering, peeringTowards } from '../../topology/services/remote-peerings.ts';
 import { type SubnetNetwork, subnetNetwork } from '../../topology/subnets/subnets.ts';
@@ -99,14 +99,14 @@ export function packetOf(
     return { reason: 'Unsupported', message: 'A pod reaches its own address without sending a packet.' };
   const entry = entryOf(world, vpc, end, to);
   if (isFinding(entry)) return entry;
-  const door = world.derive(doorAddresses, vpc).get(address);
+  const entryPoint = world.derive(entryPointAddresses, vpc).get(address);
   const node = world.get('IP', end.ip ?? to.ip ?? '')?.bound?.node;
   const key = exposedAtNodePort(world, vpc, node, { address, protocol, port });
   return {
     vpc,
     from: { ...end, address: entry.source },
     to:
-      (door && behindNodePort(world, door.node, address, protocol, port ?? 0)) ??
+      (entryPoint && behindNodePort(world, entryPoint.node, address, protocol, port ?? 0)) ??
       (key === undefined ? to : { kind: 'Service', key, address }),
     protocol,
     port,

@@ -3,7 +3,7 @@
 import { defaultName } from '../../api/index.ts';
 import { familyOf } from '../../net/address.ts';
 import { platformRefusal } from '../../preview/platform-access.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
 import { platformVpcAt } from '../../topology/platform-access/ranges.ts';
 import { isAgainstPlatformAccess } from '../../topology/platform-access/reach.ts';
 import { platformRoutes } from '../../topology/services/platform-services.ts';
@@ -58,13 +58,13 @@ export function foreignServiceDrop(story: Story): Ending | undefined {
   const key = world.all('Service').find((each) => world.get('Service', each)!.clusterIPs.includes(packet.to.address));
   const [vpc] = key === undefined ? [] : world.derive(vpcsOfService, key);
   if (key === undefined || vpc === undefined || vpc === packet.vpc) return undefined;
-  const cure = world.derive(hasNodePorts, vpc)
+  const fix = world.derive(isAttachedToNodes, vpc)
     ? "list the Service in clusterServices of the sender's Vpc"
     : packet.vpc === defaultName
       ? "select the sender in that Vpc's platformAccess, or list the Service in its sharedServices"
       : 'connect the two Vpcs with a VpcPeering';
   return dropped(
-    `Dropped: ${names.of('Service', key)} is in ${vpcTitle(story, vpc)}, which ${names.end(packet.from)} does not reach. The network admin can ${cure}.`,
+    `Dropped: ${names.of('Service', key)} is in ${vpcTitle(story, vpc)}, which ${names.end(packet.from)} does not reach. The network admin can ${fix}.`,
     vpc,
   );
 }

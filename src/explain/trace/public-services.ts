@@ -3,10 +3,10 @@
 import { servicesByOuterAddress } from '../../model/indexes.ts';
 import { hasFeature } from '../../model/role.ts';
 import { isInRanges, parseCidrs } from '../../net/cidr.ts';
-import { cableOf } from '../../net/link-addresses.ts';
+import { vethOf } from '../../net/link-addresses.ts';
+import type { Forward } from '../../node/services/forward-actions.ts';
 import { serviceOnNode } from '../../node/services/service-on-node.ts';
-import type { Forward } from '../../node/services/ways.ts';
-import { gatewayWay } from '../../topology/gateways/gateways.ts';
+import { resolvedGateway } from '../../topology/gateways/gateways.ts';
 import { forwardedRanges, forwardingAddress } from '../../topology/join-network/enforcement.ts';
 import { attachedVpcs, configOf } from '../../topology/join-network/join-network.ts';
 import { exposesOn, serviceLinkPorts } from '../../topology/node-links/service-links.ts';
@@ -41,9 +41,7 @@ export function atPublicAddress(story: Story): Onward | Ending | undefined {
     const forward = forwards.find(isCalled);
     if (forward) return atService(story, node, key, forward);
     // The node applies source ranges also to an address that a Gateway serves.
-    if (
-      guards.some((guard) => isCalled(guard) && !isInRanges(parseCidrs(guard.sources), cableOf(0).link[guard.family]))
-    )
+    if (guards.some((guard) => isCalled(guard) && !isInRanges(parseCidrs(guard.sources), vethOf(0).link[guard.family])))
       return {
         verdict: 'Dropped',
         text: `Dropped by node ${node}: the loadBalancerSourceRanges of ${story.names.of('Service', key)} do not admit every client.`,
@@ -63,7 +61,7 @@ function nodeOfLink({ world, packet, trace, rows }: Story): string | undefined {
   const [, gateway] =
     /^gateway-link\/(.+)$/.exec(rows.datapath(trace.steps.at(-1)?.pipeline.datapath ?? '') ?? '') ?? [];
   if (gateway === undefined) return packet.node;
-  return nodeAt(world, packet.vpc, world.derive(gatewayWay, gateway)?.nodeAddresses?.[0] ?? '')?.key;
+  return nodeAt(world, packet.vpc, world.derive(resolvedGateway, gateway)?.nodeAddresses?.[0] ?? '')?.key;
 }
 
 function atService(story: Story, node: string, key: string, forward: Forward): Onward | Ending {

@@ -3,7 +3,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { type Family, familyOf } from '../../net/address.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
-import { appliesSnat, type Target, type Way } from '../../node/services/ways.ts';
+import { appliesSnat, type ForwardAction, type Target } from '../../node/services/forward-actions.ts';
 import type { World } from '../../store/store.ts';
 import { closedUdpPorts, whyClosed } from '../../topology/node-links/open-destinations.ts';
 import { serviceLinkPorts } from '../../topology/node-links/service-links.ts';
@@ -107,13 +107,15 @@ export function exposedPacket(
   vpc: string,
   node: string,
   client: End,
-  way: Exclude<Way, string>,
+  action: Exclude<ForwardAction, string>,
 ): Packet | Ending {
-  const relay = world.derive(relaysOf, vpc, 'exposedServices').find(({ relayPort }) => relayPort === way.to[0]?.port);
+  const relay = world
+    .derive(relaysOf, vpc, 'exposedServices')
+    .find(({ relayPort }) => relayPort === action.to[0]?.port);
   const own = world.derive(serviceLinkPorts, vpc).get(node);
   if (!relay || !own)
     return { verdict: 'Dropped', text: `Dropped: node ${node} has no link into the Vpc yet.`, by: [] };
-  const hasSnat = client.kind === 'Node' || appliesSnat(way, client.address);
+  const hasSnat = client.kind === 'Node' || appliesSnat(action, client.address);
   const title = `a client with SNAT to ${internalRanges.serviceLink[relay.family]}`;
   const from: End = hasSnat ? { kind: 'Outside', address: own[relay.family], title } : client;
   const { service, family, protocol } = relay;

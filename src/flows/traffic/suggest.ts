@@ -9,7 +9,7 @@ import { selects } from '../../model/kubernetes/selector.ts';
 import { compare } from '../../model/precedence.ts';
 import { isInRanges, parseCidr, type Range } from '../../net/cidr.ts';
 import type { Direction } from '../../northbound/policy-view.ts';
-import { calledByApiServer, doorsOf, joinBlocks, servedBy } from '../../preview/doors.ts';
+import { calledByApiServer, entryPointsOf, joinBlocks, servedBy } from '../../preview/entry-points.ts';
 import { addressIn, type Block, mentionsIn } from '../../preview/plan/reach-probes.ts';
 import { namespaceLabel, partyPodOf, policyVerdict } from '../../preview/policy-verdict.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
@@ -57,10 +57,11 @@ const notes = {
     `No connection of ${all} was seen. Default deny cuts these pods off, apart from ports that are kept open and rules for pods with the same labels: run them during another watch.`,
   quiet: (all: string) =>
     `No connection of ${all} was seen. Under default deny, these pods have only the rules that exist.`,
-  door: (all: string) => `Keeps open ${all}, through all nodes.`,
-  wideDoor: (all: string) => `Keeps open ${all}, for every address: you may not read the ranges of nodes and pods.`,
-  closedDoor: (all: string) => `Today's policies limit or close ${all}. Only observed clients get a rule.`,
-  unknownDoor: (all: string) =>
+  entryPoint: (all: string) => `Keeps open ${all}, through all nodes.`,
+  wideEntryPoint: (all: string) =>
+    `Keeps open ${all}, for every address: you may not read the ranges of nodes and pods.`,
+  closedEntryPoint: (all: string) => `Today's policies limit or close ${all}. Only observed clients get a rule.`,
+  unknownEntryPoint: (all: string) =>
     `Adds no rule for unseen clients of ${all}, which has policies already. You may not read the join network: check it with subnetes trace.`,
   allNodes: (all: string) =>
     `Allows all nodes, and the clients that they forward, to ${all}: a connection came from one.`,
@@ -132,7 +133,7 @@ class Draft {
     const { namespace, defaultDeny } = this.#options;
     const hasRules = this.#policies.size > 0;
     for (const resident of this.#residents.all) this.#noteIfIdle(resident);
-    for (const resident of this.#residents.all) this.#keepDoors(resident);
+    for (const resident of this.#residents.all) this.#keepEntryPoints(resident);
     const wanted = [...this.#policies]
       .sort(([a, left], [b, right]) => compare(left.name, right.name) || compare(a, b))
       .map(
@@ -170,23 +171,27 @@ class Draft {
     this.#note(hasRules ? 'quiet' : 'idle', partyName(end));
   }
 
-  /** Keeps open the doors of a pod that gets isolated. It opens none that policies close today. */
-  #keepDoors({ end, facts }: Resident): void {
+  /** Keeps open the entry points of a pod that gets isolated. It opens none that policies close today. */
+  #keepEntryPoints({ end, facts }: Resident): void {
     const { defaultDeny } = this.#options;
     if (!defaultDeny && ![...this.#policies.values()].some(({ selector }) => selects(selector, facts.labels))) return;
     const to = { address: '', pod: partyPodOf(this.#known.world, facts) };
-    for (const { name, protocol, port, clients } of doorsOf(this.#known, facts, this.#called)) {
+    for (const { name, protocol, port, clients } of entryPointsOf(this.#known, facts, this.#called)) {
       const verdicts = clients.map((block) =>
         policyVerdict(this.#known.world, 'ingress', { from: { address: addressIn(block) ?? '' }, to, protocol, port }),
       );
       const open = clients.filter((_, index) => verdicts[index]!.policies.length === 0);
       const text = `${partyName(end)} ${protocol} ${port} (${name})`;
       const isKnown = this.#known.world.all('Vpc').length > 0;
-      if (verdicts.every(({ isAllowed }) => !isAllowed)) this.#note(isKnown ? 'closedDoor' : 'unknownDoor', text);
+      if (verdicts.every(({ isAllowed }) => !isAllowed))
+        this.#note(isKnown ? 'closedEntryPoint' : 'unknownEntryPoint', text);
       const policy = open.length > 0 ? this.#policyOf(end) : undefined;
       if (!policy) continue;
       for (const ipBlock of open) policy.ingress.allow({ ipBlock }, protocol, port);
-      this.#note(open.some(({ cidr, except }) => cidr === '0.0.0.0/0' && !except) ? 'wideDoor' : 'door', text);
+      this.#note(
+        open.some(({ cidr, except }) => cidr === '0.0.0.0/0' && !except) ? 'wideEntryPoint' : 'entryPoint',
+        text,
+      );
     }
   }
 
@@ -213,7 +218,8 @@ class Draft {
     const text = `${partyName(to)} ${portText(flow)}`;
     const isProbed = receiver.probePorts?.includes(port) === true;
     if (!isProbed && this.#nodesBehind(flow).length > 0) return true;
-    if (doorsOf(this.#known, receiver, this.#called).some((door) => door.port === port)) this.#policyOf(to);
+    if (entryPointsOf(this.#known, receiver, this.#called).some((entryPoint) => entryPoint.port === port))
+      this.#policyOf(to);
     else if (!isProbed) this.#note('ownNode', text);
     else if (servedBy(this.#known, receiver).some((each) => each.port === port)) this.#note('probed', text);
     return false;

@@ -70,12 +70,12 @@ export function refusedEdit(
   why: string,
 ): string {
   const devices = devicesOf(interfaces);
-  const cure = isFirewalld(table)
+  const fix = isFirewalld(table)
     ? `Run: firewall-cmd --permanent --zone=trusted ${devices.map((name) => `--add-interface=${name.replace('*', '+')}`).join(' ')} && firewall-cmd --reload`
     : `Add a rule that accepts ${chain.hook === 'output' ? 'to' : chain.hook === 'input' ? 'from' : 'from and to'} each of the interfaces ${devices.join(', ')}`;
   return insert.length === 0
     ? `${nameOf(table, chain)} has rules of Subnetes that the agent cannot remove (${why}).`
-    : `${nameOf(table, chain)} denies traffic of pods, and the agent cannot add rules to it (${why}). ${cure}.`;
+    : `${nameOf(table, chain)} denies traffic of pods, and the agent cannot add rules to it (${why}). ${fix}.`;
 }
 
 const isFirewalld = ({ name, chains }: FirewallTable): boolean => name === 'firewalld' || chains.has('INPUT_ZONES');

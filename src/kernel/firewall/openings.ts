@@ -4,7 +4,7 @@
  * They only take the place of a chain's default: its policy, or a rule that denies whatever is left. They stand behind the rules that deny
  * certain traffic, so those stay in effect for pods too.
  */
-import { cniCablePrefix, isRoutedDevice, linkDevicePrefixes } from '../marks.ts';
+import { cniVethPrefix, isRoutedDevice, linkDevicePrefixes } from '../marks.ts';
 import {
   type BaseChain,
   canDeny,
@@ -40,12 +40,12 @@ const masqueradeMark = 0x4000;
 export const isOurs = ({ comment }: Rule): boolean => comment?.startsWith(prefix) ?? false;
 
 /** The node links beside another plugin. In a list of interfaces, it also says that the node's Services are not ours. */
-export const cniCables = `${cniCablePrefix}*`;
+export const cniVeths = `${cniVethPrefix}*`;
 
 /** The node's interfaces to pods, given those into Vpcs. */
 export const devicesOf = (interfaces: readonly string[]): readonly string[] => [
   ...interfaces,
-  ...(interfaces.includes(cniCables) ? [] : [`${linkDevicePrefixes.cable}*`]),
+  ...(interfaces.includes(cniVeths) ? [] : [`${linkDevicePrefixes.veth}*`]),
 ];
 
 /** What pods and Services need of a hook. New connections from outside to pods' own addresses are left to the administrator. */
@@ -76,7 +76,7 @@ function vpcOpenings(hook: Hook, interfaces: readonly string[]): readonly Openin
       (oif): Opening => ({ comment: `${prefix}replies to ${oif}`, oif, states: ['established', 'related'] }),
     ),
   ];
-  if (interfaces.includes(cniCables)) return outgoing;
+  if (interfaces.includes(cniVeths)) return outgoing;
   return [
     ...outgoing,
     ...devices.map((oif): Opening => ({ comment: `${prefix}Services behind ${oif}`, oif, statuses: ['dnat'] })),

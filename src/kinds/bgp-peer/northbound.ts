@@ -5,13 +5,13 @@
 import type { Inputs } from '../../model/facts.ts';
 import { bothFamilies, type Family, parseAddress } from '../../net/address.ts';
 import { everything, formatCidr, networkOfOne, parseCidrs, without } from '../../net/cidr.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import { groupName, ipOf, joinSwitchOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row, Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { decidedAnnouncements } from '../../topology/bgp/announcements.ts';
 import { egressOf } from '../../topology/egress/egress.ts';
-import { hasNodePorts, joinCidrsOf } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes, joinCidrsOf } from '../../topology/join-network/join-network.ts';
 
 /** The rows of one BGPPeer. An entry that is not in effect holds up no other. */
 export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {
@@ -23,7 +23,7 @@ export function northbound(context: Northbound, world: World<Inputs>, name: stri
       (!gateways && world.derive(egressOf, subnet)?.mode !== 'Distributed')
     )
       return [];
-    if (!world.derive(hasNodePorts, world.get('Subnet', subnet)?.spec.vpc ?? '')) return [];
+    if (!world.derive(isAttachedToNodes, world.get('Subnet', subnet)?.spec.vpc ?? '')) return [];
     return [{ vpc: world.get('Subnet', subnet)?.spec.vpc ?? '', ranges }];
   });
   const rows = [...new Set(subnets.map(({ vpc }) => vpc))].flatMap((vpc) => {
@@ -55,7 +55,7 @@ function statelessRows(
   return [
     row(context, 'Address_Set', owner, key, { name, addresses }),
     ...(['from-lport', 'to-lport'] as const).map((direction) => {
-      const columns = { ...aclPlaces.announced, direction, match, action: 'allow-stateless' };
+      const columns = { ...aclPriorities.announced, direction, match, action: 'allow-stateless' };
       return row(context, 'ACL', owner, `${key}/${direction}`, columns, joinSwitchOf(context, vpc));
     }),
   ];

@@ -13,21 +13,21 @@ import { gatewayRouterOf, groupName, map, type Northbound, row, uuidOf } from '.
 import { type Contribution, nothing, type Row, type Translation } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { everything } from '../../topology/egress/egress.ts';
-import { egressWay } from '../../topology/egress/egress-gateways.ts';
+import { resolvedEgress } from '../../topology/egress/egress-gateways.ts';
 import { egressNatPriority, gatewayRouterPriority } from '../../topology/egress/priorities.ts';
 import { snatAddress } from '../../topology/egress/snat.ts';
 import { egressRules } from '../../topology/egress-table/gateway-rules.ts';
 import type { EgressRule } from '../../topology/egress-table/rule.ts';
 import { matchesNat } from '../../topology/gateways/carriers.ts';
-import type { GatewayWay } from '../../topology/gateways/gateways.ts';
+import type { ResolvedGateway } from '../../topology/gateways/gateways.ts';
 
 /** The rows of one Egress. */
 export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {
   const egress = world.get('Egress', name);
-  const way = world.derive(egressWay, name);
-  if (!egress || way?.vpc === undefined || way.state === 'held')
+  const resolved = world.derive(resolvedEgress, name);
+  if (!egress || resolved?.vpc === undefined || resolved.state === 'held')
     return { resolved: false, isNew: egress?.vpc === undefined, output: nothing };
-  const { vpc } = way;
+  const { vpc } = resolved;
   const group = row(context, 'Port_Group', `Egress/${name}`, '', {
     name: groupName(egressGroupOf(context, name)),
     // Explains the opaque name of the group to readers of the database.
@@ -36,7 +36,7 @@ export function northbound(context: Northbound, world: World<Inputs>, name: stri
   const rules = egressRules(world, name);
   const atGateways = rules
     .filter(({ action, path }) => action && path)
-    .flatMap((rule) => way.gateways.flatMap((gateway) => gatewayRows(context, world, egress, gateway, rule)));
+    .flatMap((rule) => resolved.gateways.flatMap((gateway) => gatewayRows(context, world, egress, gateway, rule)));
   const rows = [group, ...egressTableRows(context, `Egress/${name}`, vpc, rules), ...atGateways];
   return { resolved: true, output: { rows, contributions: switchPorts(context, world, vpc, group) } };
 }
@@ -67,7 +67,7 @@ function gatewayRows(
   context: Northbound,
   world: World<Inputs>,
   { meta, spec }: Inputs['Egress'],
-  gateway: GatewayWay,
+  gateway: ResolvedGateway,
   rule: EgressRule,
 ): readonly Row[] {
   const { family, sources, destinations } = rule;

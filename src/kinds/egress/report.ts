@@ -7,7 +7,7 @@ import { verdict } from '../../model/verdict.ts';
 import { bothFamilies, familyName } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { type EgressWay, egressWay } from '../../topology/egress/egress-gateways.ts';
+import { type ResolvedEgress, resolvedEgress } from '../../topology/egress/egress-gateways.ts';
 import { type PodCount, podsOfEgress } from '../../topology/egress/selected-pods.ts';
 import { visibleAddresses } from '../../topology/egress/snat.ts';
 import { carriersTrouble } from '../../topology/gateways/gateway-health.ts';
@@ -19,7 +19,7 @@ import { programmed, realised } from '../programmed.ts';
 /** The status of one Egress. */
 export function report(world: World<Inputs>, name: string): Report | undefined {
   const egress = world.get('Egress', name);
-  const way = world.derive(egressWay, name);
+  const resolved = world.derive(resolvedEgress, name);
   const rows = programmed(world, `Egress/${name}`);
   const refusal = egress && refusalOf(world, 'Egress', egress);
   if (refusal && rows) {
@@ -32,29 +32,29 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
     };
     return { verdicts, status: {} };
   }
-  if (!egress || !way || !rows) return undefined;
+  if (!egress || !resolved || !rows) return undefined;
   const pods = world.derive(podsOfEgress, name);
-  const written = rows.reason === 'Programmed' && way.state === 'inForce';
-  const keepsAddresses = rows.reason === 'Held' && way.reference?.reason === 'AddressNotOfGateway';
+  const written = rows.reason === 'Programmed' && resolved.state === 'inForce';
+  const keepsAddresses = rows.reason === 'Held' && resolved.reference?.reason === 'AddressNotOfGateway';
   return {
     verdicts: {
       Accepted: verdict('Accepted', undefined),
-      ResolvedRefs: verdict('ResolvedRefs', way.reference),
+      ResolvedRefs: verdict('ResolvedRefs', resolved.reference),
       Programmed: rows,
-      Ready: withUnservedPods(world, egress.spec, ready(world, egress, way, pods)),
+      Ready: withUnservedPods(world, egress.spec, ready(world, egress, resolved, pods)),
     },
     status: {
-      vpc: way.record,
+      vpc: resolved.record,
       // While rows are held, these are the ones in force.
-      gateways: written ? way.carriers.map((each) => each.name) : egress.carried,
-      addresses: keepsAddresses ? egress.shownAddresses : addressesOf(egress, way),
+      gateways: written ? resolved.carriers.map((each) => each.name) : egress.carried,
+      addresses: keepsAddresses ? egress.shownAddresses : addressesOf(egress, resolved),
       pods: { selected: pods.selected, shadowed: pods.shadowed },
     },
   };
 }
 
 /** The addresses of the carriers; while there are none, those of all its Gateways. */
-function addressesOf({ spec }: Inputs['Egress'], { carriers, gateways }: EgressWay): readonly string[] {
+function addressesOf({ spec }: Inputs['Egress'], { carriers, gateways }: ResolvedEgress): readonly string[] {
   const all = (carriers.length > 0 ? carriers : gateways).flatMap((gateway) => visibleAddresses(spec, gateway));
   return [...new Set(all)];
 }
@@ -62,21 +62,21 @@ function addressesOf({ spec }: Inputs['Egress'], { carriers, gateways }: EgressW
 function ready(
   world: World<Inputs>,
   egress: Inputs['Egress'],
-  way: EgressWay,
+  resolved: ResolvedEgress,
   { selected, shadowed, cause, otherVpc }: PodCount,
 ): Verdict {
-  if (way.finding) return { status: 'False', ...way.finding };
-  if (way.state !== 'inForce')
+  if (resolved.finding) return { status: 'False', ...resolved.finding };
+  if (resolved.state !== 'inForce')
     return { status: 'False', reason: 'NodesPending', message: 'The Gateways take over in a moment.' };
-  const trouble = carriersTrouble(world, way.carriers);
+  const trouble = carriersTrouble(world, resolved.carriers);
   if (trouble) return trouble;
-  const note = lackingFamily(world, egress, way);
+  const note = lackingFamily(world, egress, resolved);
   const owner = `Egress/${egress.meta.name}`;
   if (selected === 0) {
     const message =
       otherVpc === undefined
-        ? `No running pod in Vpc ${way.vpc} matches. The first one that does leaves this way from its start.`
-        : `The matching pods are in Vpc ${otherVpc}, and the Gateways belong to Vpc ${way.vpc}. Reference Gateways of Vpc ${otherVpc}: kubectl get vgw --field-selector spec.vpc=${otherVpc}`;
+        ? `No running pod in Vpc ${resolved.vpc} matches. The first one that does leaves this way from its start.`
+        : `The matching pods are in Vpc ${otherVpc}, and the Gateways belong to Vpc ${resolved.vpc}. Reference Gateways of Vpc ${otherVpc}: kubectl get vgw --field-selector spec.vpc=${otherVpc}`;
     return realised(world, owner, { status: 'True', reason: 'NoMatchingPods', message });
   }
   if (shadowed === 0) return realised(world, owner, { status: 'True', reason: 'InForce', message: note });
@@ -88,7 +88,11 @@ function ready(
 }
 
 /** The note on a family in which pods of the Vpc have addresses and no Gateway has. */
-function lackingFamily(world: World<Inputs>, { spec }: Inputs['Egress'], { vpc = '', carriers }: EgressWay): string {
+function lackingFamily(
+  world: World<Inputs>,
+  { spec }: Inputs['Egress'],
+  { vpc = '', carriers }: ResolvedEgress,
+): string {
   const used = new Set(
     world
       .derive(acceptedSubnetsOf, vpc)

@@ -24,17 +24,17 @@ import { everything } from '../../topology/egress/egress.ts';
 import { natPriority } from '../../topology/egress/priorities.ts';
 import { fromEndpoints, gatewayRules } from '../../topology/egress-table/gateway-rules.ts';
 import { matchesNat } from '../../topology/gateways/carriers.ts';
-import type { GatewayWay } from '../../topology/gateways/gateways.ts';
+import type { ResolvedGateway } from '../../topology/gateways/gateways.ts';
 import { type AnswerPort, answerPorts } from '../../topology/services/gateway-endpoints.ts';
 import { servicesOfGateway } from '../../topology/services/gateway-services.ts';
-import { partlyHidden } from '../../topology/services/hidden-endpoints.ts';
+import { partlyWithSnat } from '../../topology/services/snat-endpoints.ts';
 
 /**
  * The rows. Pods join the port groups, and Services the group of load balancers, so one more of them changes neither
  * policy nor router.
  */
-export function answerRows(context: Northbound, world: World<Inputs>, way: GatewayWay): readonly Row[] {
-  const { name } = way;
+export function answerRows(context: Northbound, world: World<Inputs>, gateway: ResolvedGateway): readonly Row[] {
+  const { name } = gateway;
   const owner = `Gateway/${name}`;
   const group = (key: string): Row => {
     const columns = {
@@ -52,9 +52,9 @@ export function answerRows(context: Northbound, world: World<Inputs>, way: Gatew
       .derive(answerPorts, name)
       .flatMap((answer) => [
         group(`answers/${answer.protocol}/${answer.port}`),
-        ...(matchesNat(world) ? questionRows(context, world, way, answer) : []),
+        ...(matchesNat(world) ? questionRows(context, world, gateway, answer) : []),
       ]),
-    ...egressTableRows(context, owner, way.vpc, gatewayRules(world, way)),
+    ...egressTableRows(context, owner, gateway.vpc, gatewayRules(world, gateway)),
   ];
 }
 
@@ -69,7 +69,7 @@ export const balancersOf = (context: Northbound, world: World<Inputs>, gateway: 
 function questionRows(
   context: Northbound,
   world: World<Inputs>,
-  { name, transit, addresses }: GatewayWay,
+  { name, transit, addresses }: ResolvedGateway,
   answer: AnswerPort,
 ): readonly Row[] {
   const owner = `Gateway/${name}`;
@@ -87,7 +87,7 @@ function questionRows(
       };
       return row(context, 'NAT', owner, key, columns, gatewayRouterOf(context, name));
     };
-    const groups = world.derive(partlyHidden, name).get(port);
+    const groups = world.derive(partlyWithSnat, name).get(port);
     if (!groups) return [nat(`answers/${port}`, matchOf(context, { family, ...fromEndpoints(name, answer) }))];
     return groups.flatMap((group) => {
       const key = `answers/${port}${group.key}`;

@@ -14,13 +14,13 @@ import { gatewayRouterOf, map, type Northbound, row, uuidOf } from '../../northb
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { everything } from '../../topology/egress/egress.ts';
-import type { GatewayWay } from '../../topology/gateways/gateways.ts';
+import type { ResolvedGateway } from '../../topology/gateways/gateways.ts';
 
 /** The switch, its ports, and the router's external port and default routes. */
 export function nodeLinkRows(
   context: Northbound,
   world: World<Inputs>,
-  { name, vpc, addresses }: GatewayWay,
+  { name, vpc, addresses }: ResolvedGateway,
 ): readonly Row[] {
   const owner = `Gateway/${name}`;
   const router = gatewayRouterOf(context, name);

@@ -1,19 +1,25 @@
 /** The host ports of a pod in OVN_Northbound, under the strict verdict: a `Load_Balancer` for each protocol, at the addresses of its node. */
 import type { Inputs } from '../../model/facts.ts';
-import { balancerOptions, doorOutput } from '../../northbound/balancers.ts';
+import { balancerOptions, entryPointOutput } from '../../northbound/balancers.ts';
 import type { Northbound } from '../../northbound/rows.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { hostPortDoors, placeOfPod } from '../../topology/services/node-doors.ts';
+import { hostPortEntryPoints, placeOfPod } from '../../topology/services/node-entry-points.ts';
 
 /** The rows of one pod, by its key. */
 export function northbound(context: Northbound, world: World<Inputs>, key: string): Translation {
   const pod = world.get('Pod', key);
   const vpc = pod && placeOfPod(world, pod)?.vpc;
   if (!pod || vpc === undefined) return { resolved: true, output: nothing };
-  const output = doorOutput(context, `HostPorts/${key}`, vpc, hostPortDoors(world, pod, vpc), (protocol) => ({
-    name: `host-ports/${key}/${protocol}`,
-    options: balancerOptions(protocol),
-  }));
+  const output = entryPointOutput(
+    context,
+    `HostPorts/${key}`,
+    vpc,
+    hostPortEntryPoints(world, pod, vpc),
+    (protocol) => ({
+      name: `host-ports/${key}/${protocol}`,
+      options: balancerOptions(protocol),
+    }),
+  );
   return { resolved: true, output };
 }

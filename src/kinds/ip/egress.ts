@@ -12,12 +12,12 @@ import { gatewayRouterOf, groupName, type Northbound, row, uuidOf } from '../../
 import type { Contribution, Row } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { candidatesOf } from '../../topology/addressing/virtual-ips.ts';
-import { egressWay, presentCarriers } from '../../topology/egress/egress-gateways.ts';
+import { presentCarriers, resolvedEgress } from '../../topology/egress/egress-gateways.ts';
 import { egressesOfIP, egressesOfVpc } from '../../topology/egress/selected-pods.ts';
 import { snatAddress } from '../../topology/egress/snat.ts';
 import { matchesNat } from '../../topology/gateways/carriers.ts';
 import { withoutFloating } from '../../topology/gateways/floating-addresses.ts';
-import type { GatewayWay } from '../../topology/gateways/gateways.ts';
+import type { ResolvedGateway } from '../../topology/gateways/gateways.ts';
 
 const hasEgresses: Derivation<Inputs, boolean> = {
   name: 'hasEgresses',
@@ -42,7 +42,7 @@ export function reportedEgresses(
   key: string,
   vpc: string | undefined,
 ): readonly string[] | undefined {
-  const names = egressesOf(world, key, vpc).filter((name) => world.derive(egressWay, name)?.state !== 'waiting');
+  const names = egressesOf(world, key, vpc).filter((name) => world.derive(resolvedEgress, name)?.state !== 'waiting');
   return names.length > 0 ? names.slice(0, MAX_REPORTED) : undefined;
 }
 
@@ -73,9 +73,9 @@ export function egressNatRows(
   return egresses.flatMap((name) => {
     const egress = world.get('Egress', name)!;
     const { spec } = egress;
-    const way = world.derive(egressWay, name);
-    if (!way || way.state === 'waiting') return [];
-    const gateways = way.state === 'held' ? presentCarriers(world, egress, way) : way.gateways;
+    const resolved = world.derive(resolvedEgress, name);
+    if (!resolved || resolved.state === 'waiting') return [];
+    const gateways = resolved.state === 'held' ? presentCarriers(world, egress, resolved) : resolved.gateways;
     return withoutFloating(world, key).flatMap((address) => natRows(context, key, name, spec, gateways, address));
   });
 }
@@ -85,7 +85,7 @@ function natRows(
   key: string,
   name: string,
   spec: Inputs['Egress']['spec'],
-  gateways: readonly GatewayWay[],
+  gateways: readonly ResolvedGateway[],
   address: Address,
 ): readonly Row[] {
   const { family } = address;

@@ -32,7 +32,7 @@ import { ipReferences } from '../../topology/addressing/ip-references.ts';
 import { sharedAddressFinding } from '../../topology/addressing/shared-addresses.ts';
 import { natPriority } from '../../topology/egress/priorities.ts';
 import { floatingRules } from '../../topology/egress-table/gateway-rules.ts';
-import { floatingWay, type Translated } from '../../topology/gateways/floating-addresses.ts';
+import { resolvedFloatingIP, type Translated } from '../../topology/gateways/floating-addresses.ts';
 import { gatewayTrouble } from '../../topology/gateways/gateway-health.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { translatingNode } from '../../topology/services/distributed-addresses.ts';
@@ -43,15 +43,15 @@ import { idleFamily, unusedInterfaceNote, whyHeld, whyIdle } from './floating-no
 
 /** The rows of one floating address. */
 export function floatingRows(context: Northbound, world: World<Inputs>, key: string): Translation {
-  const way = world.derive(floatingWay, key);
+  const floating = world.derive(resolvedFloatingIP, key);
   if (!isSound(world, key)) {
     // The rows of a refused address stay, unless the admin or its owner has ended it.
     const ip = world.get('IP', key);
-    return { resolved: ip?.programmed === true && (way.state === 'closed' || !ip.spec.target), output: nothing };
+    return { resolved: ip?.programmed === true && (floating.state === 'closed' || !ip.spec.target), output: nothing };
   }
-  if (way.state !== 'leads') return { resolved: way.state !== 'unresolved', output: nothing };
+  if (floating.state !== 'leads') return { resolved: floating.state !== 'unresolved', output: nothing };
   const owner = `IP/${key}`;
-  const { gateway, translations, vpc } = way;
+  const { gateway, translations, vpc } = floating;
   const { subnet, qos } = world.get('IP', key)!.spec;
   const before = world.get('IP', key)?.translatedTo ?? [];
   const balancer = row(context, 'Load_Balancer', owner, 'floating', {
@@ -65,7 +65,7 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
     options: map({ ct_flush: 'true', hairpin_snat_ip: Object.values(hairpinAddresses).join(' ') }),
   });
   // With these columns the node of that port translates, and answers for the address.
-  const port = translatingNode(world, way) === undefined ? undefined : portOf(world.get('IP', way.ip)!);
+  const port = translatingNode(world, floating) === undefined ? undefined : portOf(world.get('IP', floating.ip)!);
   const rules = translations.map(({ family, outside, inside }) => {
     // With a match the priority counts (OVN 24.03): the address goes before that of an Egress.
     const which = { match: ipOf(family), priority: natPriority.floating };
@@ -77,7 +77,7 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
     table: 'Port_Group',
     row: floatingPodsOf(context, gateway.name),
     column: 'ports',
-    element: uuidOf(context, 'Logical_Switch_Port', `IP/${way.ip}`),
+    element: uuidOf(context, 'Logical_Switch_Port', `IP/${floating.ip}`),
   };
   return {
     resolved: true,
@@ -97,7 +97,7 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
           element: balancer.uuid,
         })),
         // The Gateway's rules for its group take both families.
-        ...(way.isPartial ? [] : [membership]),
+        ...(floating.isPartial ? [] : [membership]),
       ],
     },
   };
@@ -117,9 +117,9 @@ export function floatingReport(world: World<Inputs>, key: string, ip: IPFacts): 
   const finding = ipFinding(world, key);
   // No report yet: the allocator assigns missing addresses.
   if (!rows || (!refused && !finding && !isComplete(world, key))) return undefined;
-  const way = world.derive(floatingWay, key);
+  const floating = world.derive(resolvedFloatingIP, key);
   const sound = !refused && !finding;
-  const references = refused ?? (sound && 'finding' in way ? way.finding : undefined);
+  const references = refused ?? (sound && 'finding' in floating ? floating.finding : undefined);
   const network = world.derive(subnetNetwork, ip.spec.subnet);
   const own = finding || !network || (refused && !ip.programmed) ? undefined : addressesOf(ip, network);
   const address = (family: 'ipv4' | 'ipv6') =>
@@ -141,35 +141,35 @@ export function floatingReport(world: World<Inputs>, key: string, ip: IPFacts): 
 
 /** What the status remembers of the translation: what is in the database, and what ovn-northd has processed. */
 function translation(world: World<Inputs>, key: string, ip: IPFacts): Record<string, unknown> {
-  const way = world.derive(floatingWay, key);
+  const floating = world.derive(resolvedFloatingIP, key);
   const { gateway, translatedTo, translatedOn, leadsInto: vpc } = ip;
-  if (way.state === 'unresolved') return { gateway, vpc, translatedTo, translatedOn };
-  if (way.state !== 'leads')
+  if (floating.state === 'unresolved') return { gateway, vpc, translatedTo, translatedOn };
+  if (floating.state !== 'leads')
     return { gateway: undefined, vpc: undefined, translatedTo: undefined, translatedOn: undefined };
   const { state, realised: isRealised } = world.get('Programming', `IP/${key}`) ?? {};
   const inForce = state === 'programmed' && isRealised !== false;
   return {
-    gateway: way.gateway.name,
-    vpc: way.vpc,
-    translatedTo: inForce ? way.translations.map(({ inside }) => inside) : translatedTo,
-    translatedOn: translatingNode(world, way),
+    gateway: floating.gateway.name,
+    vpc: floating.vpc,
+    translatedTo: inForce ? floating.translations.map(({ inside }) => inside) : translatedTo,
+    translatedOn: translatingNode(world, floating),
   };
 }
 
 function ready(world: World<Inputs>, key: string, ip: IPFacts): Verdict {
   const shared = sharedAddressFinding(world, ip);
   if (shared) return { status: 'False', ...shared };
-  const way = world.derive(floatingWay, key);
-  if (way.state === 'unresolved') return { status: 'True', reason: 'Reserved', message: whyHeld(ip) };
-  if (way.state !== 'leads') return { status: 'True', reason: 'Reserved', message: whyIdle(world, ip) };
-  const { name, ready: carried } = way.gateway;
+  const floating = world.derive(resolvedFloatingIP, key);
+  if (floating.state === 'unresolved') return { status: 'True', reason: 'Reserved', message: whyHeld(ip) };
+  if (floating.state !== 'leads') return { status: 'True', reason: 'Reserved', message: whyIdle(world, ip) };
+  const { name, ready: carried } = floating.gateway;
   if (!carried)
     return {
       status: 'False',
       reason: 'GatewayNotReady',
       message: `No node carries Gateway ${name}, which translates this address. Ask the network admin to check it.`,
     };
-  const node = translatingNode(world, way);
+  const node = translatingNode(world, floating);
   const trouble = gatewayTrouble(world, name, node);
   if (trouble)
     return {
@@ -177,9 +177,9 @@ function ready(world: World<Inputs>, key: string, ip: IPFacts): Verdict {
       reason: trouble.status === 'False' ? 'GatewayNotReady' : trouble.reason,
       message: `Packets may not reach this address through Gateway ${name}${node === undefined ? '' : ` on node ${node}`} (${trouble.reason}). Ask the network admin to check it.`,
     };
-  const unused = unusedInterfaceNote(world, way.ip);
+  const unused = unusedInterfaceNote(world, floating.ip);
   if (unused) return { status: 'True', reason: 'Reserved', message: unused };
   const place = node === undefined ? `Through Gateway ${name}.` : `Through Gateway ${name}, on the pod's node ${node}.`;
-  const message = `${place}${idleFamily(world, ip, way.translations)}`;
+  const message = `${place}${idleFamily(world, ip, floating.translations)}`;
   return realised(world, `IP/${key}`, { status: 'True', reason: 'Reachable', message });
 }

@@ -4,13 +4,13 @@ import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { podSwitchOf } from '../../northbound/pod-switch.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import { ipOf, type Northbound, row } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { podKeyOf, portOf } from '../../topology/addressing/ip.ts';
 import { guestPodAmong, podsOf } from '../../topology/addressing/virtual-machines.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
 import { remoteProberOf } from '../../topology/migrations/migration-probes.ts';
 import { firstProbeSourcePort, serviceLinkPorts } from '../../topology/node-links/service-links.ts';
 
@@ -28,16 +28,16 @@ export function migrationProbeRows(
     .flatMap((text) => parseAddress(text) ?? [])
     .map((address) => `${ipOf(address.family)}.src == ${formatAddress(address)}`);
   if (sources.length === 0) return [];
-  const sourcePorts = world.derive(hasNodePorts, vpc) ? '' : ` && tcp.src >= ${firstProbeSourcePort}`;
+  const sourcePorts = world.derive(isAttachedToNodes, vpc) ? '' : ` && tcp.src >= ${firstProbeSourcePort}`;
   const match = `outport == "${portOf(ip)}" && (${sources.join(' || ')}) && tcp.dst == {${prober.ports.join(', ')}}${sourcePorts}`;
   // On a switch with policies, OVN tracks the connections that `allow` admits. Any other switch stays stateless.
-  const columns = { ...aclPlaces.own, direction: 'to-lport', match, action: 'allow' };
+  const columns = { ...aclPriorities.own, direction: 'to-lport', match, action: 'allow' };
   return [row(context, 'ACL', `IP/${key}`, 'migration-probes', columns, podSwitchOf(context, world, ip.spec.subnet))];
 }
 
 /** The addresses with which a node's own connections arrive in a Vpc. */
 function sourceAddresses(world: World<Inputs>, node: string, vpc: string): readonly string[] {
-  if (world.derive(hasNodePorts, vpc))
+  if (world.derive(isAttachedToNodes, vpc))
     return world.get('NodeNetwork', node)?.attachments.find((each) => each.vpc === vpc)?.addresses ?? [];
   const end = world.derive(serviceLinkPorts, vpc).get(node);
   return end ? [end.ipv4, end.ipv6] : [];

@@ -5,7 +5,7 @@
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { hasPodSwitch, podSwitchOf } from '../../northbound/pod-switch.ts';
-import { aclPlaces, type Place } from '../../northbound/priorities.ts';
+import { type AclPriority, aclPriorities } from '../../northbound/priorities.ts';
 import {
   afterLoadBalancing,
   type Columns,
@@ -91,29 +91,29 @@ function vrrpRows(
   if (candidates.length === 0) return [];
   const ports = candidates.map((each) => `"${portOf(each)}"`).join(', ');
   const macs = candidates.map((each) => macOfIp(each, addressesOf(each, network))).join(', ');
-  const acl = (name: string, place: Place, columns: Columns<'ACL'>): Row =>
+  const acl = (name: string, priority: AclPriority, columns: Columns<'ACL'>): Row =>
     row(
       context,
       'ACL',
       `IP/${key}`,
       `vrrp/${name}`,
-      { ...place, ...columns },
+      { ...priority, ...columns },
       podSwitchOf(context, world, network.name),
     );
   const into = `outport == {${ports}} && ip.proto == 112`;
   return [
-    acl('out', aclPlaces.vrrp, {
+    acl('out', aclPriorities.vrrp, {
       direction: 'from-lport',
       match: `inport == {${ports}} && ip.proto == 112 && eth.dst == {${macs}, ${vrrpGroups.join(', ')}}`,
       action: 'allow-stateless',
       options: afterLoadBalancing,
     }),
-    acl('in', aclPlaces.vrrp, {
+    acl('in', aclPriorities.vrrp, {
       direction: 'to-lport',
       match: `${into} && eth.src == {${macs}}`,
       action: 'allow-stateless',
     }),
-    acl('strangers', aclPlaces.otherVrrp, { direction: 'to-lport', match: into, action: 'drop' }),
+    acl('strangers', aclPriorities.otherVrrp, { direction: 'to-lport', match: into, action: 'drop' }),
   ];
 }
 

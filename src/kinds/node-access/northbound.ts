@@ -9,22 +9,22 @@ import { bothFamilies, formatAddress, parseAddress } from '../../net/address.ts'
 import { isInRanges } from '../../net/cidr.ts';
 import { onNode, switchesOf } from '../../northbound/nodes.ts';
 import { observed } from '../../northbound/observed.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import { aclInGroup, groupName, ipOf, type Northbound, row } from '../../northbound/rows.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import { stampName } from '../../reconcile/ownership.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { istioProbeSources, nodeLocalRanges } from '../../topology/egress/node-local.ts';
-import { configOf, hasNodePorts, joinCidrsOf } from '../../topology/join-network/join-network.ts';
-import { hasNodeDoors } from '../../topology/services/node-doors.ts';
+import { configOf, isAttachedToNodes, joinCidrsOf } from '../../topology/join-network/join-network.ts';
+import { hasNodeEntryPoints } from '../../topology/services/node-entry-points.ts';
 
 /** So many nodes share an ACL on average, at most. All nodes read an ACL again when one of its nodes changes. */
 const NODES_OF_ACL = 128;
 
 /** The ACLs of a Vpc, by its name, and the group of its load balancers at the nodes' addresses. */
 export function northbound(context: Northbound, world: World<Inputs>, vpc: string): Translation {
-  const nodes = world.derive(hasNodePorts, vpc) ? world.all('Node') : [];
+  const nodes = world.derive(isAttachedToNodes, vpc) ? world.all('Node') : [];
   const terms = nodes.flatMap((node) => {
     const match = world.derive(fromOwnNode, node, vpc);
     return match === undefined ? [] : [{ node, match }];
@@ -36,16 +36,16 @@ export function northbound(context: Northbound, world: World<Inputs>, vpc: strin
   const owner = `NodeAccess/${vpc}`;
   const rows = [...parts].map(([part, matches]) => {
     const columns = { direction: 'to-lport', match: matches.join(' || '), action: 'allow-related' };
-    return aclInGroup(context, owner, String(part), switchesOf(context, vpc), aclPlaces.own, columns);
+    return aclInGroup(context, owner, String(part), switchesOf(context, vpc), aclPriorities.own, columns);
   });
   const probes = terms.length > 0 ? meshProbes(world, vpc) : undefined;
   if (probes !== undefined) {
     // Probes arrive through the Vpc's router. A host on the pod's physical network could use their source address and receive the replies.
     const match = `inport == @${groupName(switchesOf(context, vpc))} && ${probes}`;
     const columns = { direction: 'to-lport', match, action: 'allow-related' };
-    rows.push(aclInGroup(context, owner, 'mesh', switchesOf(context, vpc), aclPlaces.meshProbes, columns));
+    rows.push(aclInGroup(context, owner, 'mesh', switchesOf(context, vpc), aclPriorities.meshProbes, columns));
   }
-  if (world.derive(hasNodeDoors, vpc))
+  if (world.derive(hasNodeEntryPoints, vpc))
     rows.push(row(context, 'Load_Balancer_Group', owner, '', { name: stampName(context.installation, owner) }));
   return { resolved: true, output: { rows: observed(context, world, owner, vpc, rows), contributions: [] } };
 }

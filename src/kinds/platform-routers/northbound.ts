@@ -24,7 +24,7 @@ import {
   portPair,
   rerouteTo,
 } from '../../northbound/platform-access.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import {
   aclInGroup,
   type Columns,
@@ -124,7 +124,7 @@ function nodeRows(context: Northbound, world: World<Inputs>, node: string, joinM
     policy('rest', platformPriority.rest, 'ip', 'drop'),
     row(context, 'Port_Group', owner, node, { name: clients, external_ids: map({ node }) }),
     // OVN lets replies pass before this ACL, because the ACL for the kubelet's probes makes all switches of the default Vpc stateful.
-    aclInGroup(context, owner, node, group, aclPlaces.tenants, {
+    aclInGroup(context, owner, node, group, aclPriorities.tenants, {
       direction: 'to-lport',
       match: `outport == @${clients} && (${inEitherFamily(fromTenant)})`,
       action: 'drop',

@@ -5,13 +5,13 @@ import type { Family } from '../../net/address.ts';
 import { balancerOptions } from '../../northbound/balancers.ts';
 import type { Columns } from '../../northbound/rows.ts';
 import type { World } from '../../store/store.ts';
-import { type BalancerPlace, isPlacedByHash, rememberedSeconds } from '../../topology/services/affinity.ts';
+import { type BalancerLocation, isPlacedByHash, rememberedSeconds } from '../../topology/services/affinity.ts';
 
 type Field = 'eth_src' | 'ip_src' | 'ipv6_src' | 'tp_src';
 
 /** The fields whose hash chooses an endpoint: the same for all connections of a client, or any for each connection. */
 export interface Hashes {
-  readonly place: BalancerPlace;
+  readonly place: BalancerLocation;
   readonly client: readonly Field[];
   readonly connection: readonly Field[];
 }

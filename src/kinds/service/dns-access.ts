@@ -7,11 +7,11 @@ import type { Inputs } from '../../model/facts.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import { switchesOf } from '../../northbound/nodes.ts';
 import { observed } from '../../northbound/observed.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import { aclInGroup, ipOf, type Northbound } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasNodePorts, joinNetworkOf } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes, joinNetworkOf } from '../../topology/join-network/join-network.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { type ServiceInVpc, serviceInVpcs } from '../../topology/services/service-vpcs.ts';
@@ -38,7 +38,7 @@ function accessRows(
   { vpc, routes }: ServiceInVpc,
 ): readonly Row[] {
   const facts = world.get('Vpc', vpc);
-  const join = facts && world.derive(hasNodePorts, vpc) ? joinNetworkOf(world, facts) : undefined;
+  const join = facts && world.derive(isAttachedToNodes, vpc) ? joinNetworkOf(world, facts) : undefined;
   return (join?.cidrs ?? []).flatMap((cidr) => {
     const ip = ipOf(cidr.family);
     const sockets = routes
@@ -50,6 +50,6 @@ function accessRows(
     const match = `${ip}.src == ${formatCidr(cidr)} && (${[...new Set(sockets)].join(' || ')})`;
     const columns = { direction: 'to-lport', match, action: 'allow-related' };
     const group = switchesOf(context, vpc);
-    return [aclInGroup(context, `Service/${key}`, `${vpc}/nodes/${cidr.family}`, group, aclPlaces.own, columns)];
+    return [aclInGroup(context, `Service/${key}`, `${vpc}/nodes/${cidr.family}`, group, aclPriorities.own, columns)];
   });
 }

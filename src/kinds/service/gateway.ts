@@ -9,7 +9,7 @@ import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { familyOf } from '../../net/address.ts';
 import { formatCidr, parseCidrs } from '../../net/cidr.ts';
 import { physicalPortName } from '../../northbound/names.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import {
   answeringPodsOf,
   gatewayBalancersOf,
@@ -46,7 +46,7 @@ export function gatewayOutput(context: Northbound, world: World<Inputs>, key: st
   });
   const matches = world.get('Database', 'northbound')?.features?.includes('nat-match') === true;
   const answering = new Map<string, Contribution>();
-  // Nodes hide their clients from the endpoints once the Service has its address. Until then answers must go to the nodes.
+  // Nodes apply SNAT to their clients once the Service has its address. Until then answers must go to the nodes.
   const isServed = serving.gateway.ready || service.ingress.length > 0;
   for (const { protocol, endpoints } of isServed ? routes : [])
     for (const { ip, port } of endpoints)
@@ -125,13 +125,13 @@ function sourceRows(
       ...(allowed.length > 0
         ? [
             acl('allow', {
-              ...aclPlaces.externalSources,
+              ...aclPriorities.externalSources,
               action: 'allow',
               match: `${match} && ${ip}.src == {${allowed.join(', ')}}`,
             }),
           ]
         : []),
-      acl('drop', { ...aclPlaces.otherExternalSources, match, action: 'drop' }),
+      acl('drop', { ...aclPriorities.otherExternalSources, match, action: 'drop' }),
     ];
   });
 }

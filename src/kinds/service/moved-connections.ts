@@ -11,8 +11,8 @@ import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { everything } from '../../topology/egress/egress.ts';
 import { natPriority } from '../../topology/egress/priorities.ts';
-import { hiddenEndpoints } from '../../topology/services/hidden-endpoints.ts';
 import { assumedRoutes } from '../../topology/services/shared-endpoints.ts';
+import { snatEndpoints } from '../../topology/services/snat-endpoints.ts';
 
 /** Packets with ACK: all but the first of a connection that a pod opens. The others of such a connection keep the translation of the first. */
 const continues = 'tcp.flags == 0x010/0x010';
@@ -31,7 +31,7 @@ export function movedConnectionRows(
     if (address === undefined) return [];
     const groups = [...new Set(endpoints.map((each) => each.port))].flatMap((target) => {
       const own = endpoints.filter((each) => each.port === target);
-      return hiddenEndpoints(world, family, own).map((group) => ({ target, group }));
+      return snatEndpoints(world, family, own).map((group) => ({ target, group }));
     });
     return groups.flatMap(({ target, group }) => {
       const name = `moved/${gateway}/${family}/${port}/${target}${group.key}`;

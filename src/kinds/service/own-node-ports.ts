@@ -7,12 +7,17 @@
 import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { hostPort } from '../../net/text.ts';
-import { inDoorGroup, ownAddressVariable } from '../../northbound/balancers.ts';
+import { inEntryPointGroup, ownAddressVariable } from '../../northbound/balancers.ts';
 import { groupName, type Northbound, row, uuidOf, variablesOf } from '../../northbound/rows.ts';
 import { nothing, type Output } from '../../reconcile/output.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { World } from '../../store/store.ts';
-import { isAtOwnNodeOnly, isExposedBy, nodePortAddresses, privateVpcs } from '../../topology/services/node-doors.ts';
+import {
+  isAtOwnNodeOnly,
+  isExposedBy,
+  nodePortAddresses,
+  privateVpcs,
+} from '../../topology/services/node-entry-points.ts';
 import type { ServiceInVpc } from '../../topology/services/service-vpcs.ts';
 import type { ServiceRoute } from '../../topology/services/services.ts';
 import { templateColumns } from './affinity.ts';
@@ -29,19 +34,19 @@ export function ownNodePortOutput(
   const exposed = routes.filter((route) => route.nodePort !== undefined && (service.externalLocal || isOwnOnly(route)));
   if (exposed.length === 0) return nothing;
   const scope = isExposedBy(world, key, vpc) ? privateVpcs : vpc;
-  const doors = [...nodePortAddresses(world, key, vpc)].map(([address, at]) => ({
+  const entryPoints = [...nodePortAddresses(world, key, vpc)].map(([address, at]) => ({
     ...at,
     address,
     variable: groupName(uuidOf(context, 'Chassis_Template_Var', `NodeAccess/${scope}`, address)),
   }));
-  if (doors.length === 0 && !exposed.some(isOwnOnly)) return nothing;
+  if (entryPoints.length === 0 && !exposed.some(isOwnOnly)) return nothing;
   const entriesOf = (route: ServiceRoute): readonly [string, string][] => {
     const { family, nodePort, cluster, local } = route;
     const serving = new Set(local.map(({ node }) => node));
     const backends = cluster.map(({ address, port }) => hostPort(address, port)).join(',');
     if (backends !== '' && isOwnOnly(route)) return [[`^${ownAddressVariable(context, family)}:${nodePort}`, backends]];
-    return doors
-      .filter((door) => backends !== '' && door.family === family && !serving.has(door.node))
+    return entryPoints
+      .filter((entryPoint) => backends !== '' && entryPoint.family === family && !serving.has(entryPoint.node))
       .map(({ variable }) => [`^${variable}:${nodePort}`, backends]);
   };
   const byRow = new Map<string, ServiceRoute[]>();
@@ -55,12 +60,12 @@ export function ownNodePortOutput(
       ...templateColumns(service, own[0]!.protocol, own[0]!.family),
     }),
   );
-  const variables = doors.map(({ node, variable, address }) => ({
+  const variables = entryPoints.map(({ node, variable, address }) => ({
     table: 'Chassis_Template_Var',
     row: variablesOf(context, node),
     column: 'variables',
     element: variable,
     value: address,
   }));
-  return { rows, contributions: [...inDoorGroup(context, vpc, rows), ...variables] };
+  return { rows, contributions: [...inEntryPointGroup(context, vpc, rows), ...variables] };
 }

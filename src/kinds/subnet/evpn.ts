@@ -3,7 +3,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { bothFamilies } from '../../net/address.ts';
 import { cidrsOf, formatCidr, parseEitherWay } from '../../net/cidr.ts';
 import { evpnDevices } from '../../net/evpn.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import { ipOf, map, type Northbound, row, switchOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
@@ -31,7 +31,7 @@ export function evpnRows(context: Northbound, world: World<Inputs>, { meta, spec
     const own = hosts.filter((each) => each.family === family).map(formatCidr);
     if (own.length === 0) return [];
     const match = `${ipOf(family)}.src == {${own.join(', ')}}`;
-    const columns = { ...aclPlaces.announced, direction: 'from-lport', action: 'allow-stateless', match };
+    const columns = { ...aclPriorities.announced, direction: 'from-lport', action: 'allow-stateless', match };
     return [row(context, 'ACL', `Subnet/${meta.name}`, `evpn/${family}`, columns, switchOf(context, meta.name))];
   });
 }

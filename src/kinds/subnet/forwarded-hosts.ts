@@ -3,25 +3,25 @@
 import type { Inputs } from '../../model/facts.ts';
 import { formatAddress } from '../../net/address.ts';
 import { gatewaySwitchPortName } from '../../northbound/names.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import { gatewayRouterOf, ipOf, type Northbound, row, switchOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { type ForwardedHosts, forwardedHostsOf } from '../../topology/egress/forwarded-hosts.ts';
 import { snatAddress } from '../../topology/egress/snat.ts';
-import type { GatewayWay } from '../../topology/gateways/gateways.ts';
+import type { ResolvedGateway } from '../../topology/gateways/gateways.ts';
 
 /** The rows; none unless the Subnet has the next hop of a route with `forwarding`. */
 export function forwardedRows(
   context: Northbound,
   world: World<Inputs>,
   subnet: Inputs['Subnet'],
-  gateways: readonly GatewayWay[],
+  gateways: readonly ResolvedGateway[],
 ): readonly Row[] {
   return world
     .derive(forwardedHostsOf, subnet.meta.name)
     .filter(({ leaving }) => leaving.length > 0)
-    .flatMap((hosts) => gateways.flatMap((way) => gatewayRows(context, world, subnet, hosts, way)));
+    .flatMap((hosts) => gateways.flatMap((gateway) => gatewayRows(context, world, subnet, hosts, gateway)));
 }
 
 function gatewayRows(
@@ -29,26 +29,26 @@ function gatewayRows(
   world: World<Inputs>,
   { meta, spec: { egress } }: Inputs['Subnet'],
   { family, leaving }: ForwardedHosts,
-  way: GatewayWay,
+  gateway: ResolvedGateway,
 ): readonly Row[] {
-  const link = way.transit.find((each) => each.family === family);
+  const link = gateway.transit.find((each) => each.family === family);
   if (!link) return [];
-  const [owner, key, router] = [`Subnet/${meta.name}`, `hosts/${way.name}`, gatewayRouterOf(context, way.name)];
+  const [owner, key, router] = [`Subnet/${meta.name}`, `hosts/${gateway.name}`, gatewayRouterOf(context, gateway.name)];
   if (egress.snat !== 'Enabled')
     return leaving.map((text) => {
       const columns = { ip_prefix: text, nexthop: formatAddress(link.vpc), policy: 'dst-ip' };
       return row(context, 'Logical_Router_Static_Route', owner, `${key}/${text}`, columns, router);
     });
   // OVN does not translate what connection tracking finds invalid, and a team chooses these sources freely.
-  const match = `inport == "${gatewaySwitchPortName(way.name)}" && ${ipOf(family)}.src == {${leaving.join(', ')}}`;
-  const drop = { ...aclPlaces.physicalGuard, direction: 'from-lport', action: 'drop', match };
-  const outside = switchOf(context, world.get('Gateway', way.name)!.spec.external.subnet);
+  const match = `inport == "${gatewaySwitchPortName(gateway.name)}" && ${ipOf(family)}.src == {${leaving.join(', ')}}`;
+  const drop = { ...aclPriorities.physicalGuard, direction: 'from-lport', action: 'drop', match };
+  const outside = switchOf(context, world.get('Gateway', gateway.name)!.spec.external.subnet);
   const guard = row(context, 'ACL', owner, `${key}/${family}`, drop, outside);
-  const address = snatAddress(egress, way.addresses, family);
+  const address = snatAddress(egress, gateway.addresses, family);
   if (address === undefined) return [guard];
   // Translated answers need no route back, and a route would let others in.
   const nat = (text: string): Row =>
     row(context, 'NAT', owner, `${key}/${text}`, { type: 'snat', external_ip: address, logical_ip: text }, router);
   // A Gateway with the node's address has no External Subnet. Its link drops packets that were not translated.
-  return [...(way.nodeAddresses ? [] : [guard]), ...leaving.map(nat)];
+  return [...(gateway.nodeAddresses ? [] : [guard]), ...leaving.map(nat)];
 }

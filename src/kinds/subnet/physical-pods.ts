@@ -1,5 +1,5 @@
 /**
- * The pods of an External Subnet in OVN_Northbound: a switch of their own with two ways out, to the physical network and
+ * The pods of an External Subnet in OVN_Northbound: a switch of their own with two links, to the physical network and
  * to the Vpc's router. Every node routes for its own pods, so no node is a bottleneck.
  */
 
@@ -15,7 +15,7 @@ import { switchesOf } from '../../northbound/nodes.ts';
 import { observed, undecidedRows } from '../../northbound/observed.ts';
 import { checkedMtuIn, sizeCheck } from '../../northbound/path-mtu.ts';
 import { physicalPodSwitchOf, physicalPodsOf } from '../../northbound/pod-switch.ts';
-import { aclPlaces, type Place } from '../../northbound/priorities.ts';
+import { type AclPriority, aclPriorities } from '../../northbound/priorities.ts';
 import {
   type Columns,
   groupName,
@@ -33,10 +33,10 @@ import type { World } from '../../store/store.ts';
 import { nodesThroughVpc, overlayMtu, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
 import { subnetRules } from '../../topology/egress-table/subnet-rules.ts';
 import { throughTunnels } from '../../topology/encryption/state.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
 import { nodeAddresses } from '../../topology/join-network/node-addresses.ts';
 import { unservedCidrs } from '../../topology/services/cluster-services.ts';
-import { doorAddresses } from '../../topology/services/node-doors.ts';
+import { entryPointAddresses } from '../../topology/services/node-entry-points.ts';
 import { guardedServices } from '../../topology/services/source-ranges.ts';
 import type { SubnetNetwork } from '../../topology/subnets/subnets.ts';
 import { type PhysicalRouterPort, physicalRouterPort } from '../../topology/uplinks/physical-subnets.ts';
@@ -96,9 +96,9 @@ export function physicalPodRows(
 
 /** Whether the pods reach every address of a node through the Vpc's router. A translated packet would get lost on the physical network. */
 function routesToAllNodes(world: World<Inputs>, { meta, spec }: Inputs['Subnet'], vpc: string): boolean {
-  if (!world.derive(hasNodePorts, vpc)) return false;
+  if (!world.derive(isAttachedToNodes, vpc)) return false;
   const routed = new Set(nodesThroughVpc(world, vpc, meta.name));
-  const addresses = [...world.derive(doorAddresses, vpc).keys()];
+  const addresses = [...world.derive(entryPointAddresses, vpc).keys()];
   return spec.dhcp.mode === 'Disabled' && addresses.every((address) => routed.has(asNetwork(address)));
 }
 
@@ -122,7 +122,7 @@ export function physicalPodSwitch(
   world: World<Inputs>,
   { name, vpc }: SubnetNetwork,
 ): readonly Contribution[] {
-  if (vpc === undefined || !world.derive(hasNodePorts, vpc) || !world.derive(physicalRouterPort, name)) return [];
+  if (vpc === undefined || !world.derive(isAttachedToNodes, vpc) || !world.derive(physicalRouterPort, name)) return [];
   const element = uuidOf(context, 'Logical_Switch_Port', `Subnet/${name}`, 'router');
   return [{ table: 'Port_Group', row: switchesOf(context, vpc), column: 'ports', element }];
 }
@@ -130,20 +130,20 @@ export function physicalPodSwitch(
 /** What passes between the pods' switch and the physical network. */
 function guardRows(context: Northbound, name: string, port: PhysicalRouterPort): readonly Row[] {
   const physical = `"${physicalPodsPortName(name)}"`;
-  const acl = (key: string, place: Place, columns: Columns<'ACL'>) =>
-    row(context, 'ACL', `Subnet/${name}`, key, { ...place, ...columns }, physicalPodSwitchOf(context, name));
+  const acl = (key: string, priority: AclPriority, columns: Columns<'ACL'>) =>
+    row(context, 'ACL', `Subnet/${name}`, key, { ...priority, ...columns }, physicalPodSwitchOf(context, name));
   const [ipv4] = port.addresses.filter(({ family }) => family === 'ipv4');
   return [
     // Every node has the router's port. If it answered there, one MAC address would be in several places, and hosts could
     // use it as their router.
-    acl('router/frames', aclPlaces.physicalGuard, {
+    acl('router/frames', aclPriorities.physicalGuard, {
       direction: 'from-lport',
       action: 'drop',
       match: `inport == ${physical} && eth.dst == ${port.mac}`,
     }),
     ...(ipv4
       ? [
-          acl('router/arp', aclPlaces.physicalGuard, {
+          acl('router/arp', aclPriorities.physicalGuard, {
             direction: 'from-lport',
             action: 'drop',
             match: `inport == ${physical} && arp.op == 1 && arp.tpa == ${formatAddress(ipv4)}`,
@@ -151,19 +151,19 @@ function guardRows(context: Northbound, name: string, port: PhysicalRouterPort):
         ]
       : []),
     // A pod must not hand out addresses to the hosts on the network.
-    acl('dhcp', aclPlaces.physicalGuard, {
+    acl('dhcp', aclPriorities.physicalGuard, {
       direction: 'to-lport',
       action: 'drop',
       match: `outport == ${physical} && ((ip4 && udp.src == 67) || (ip6 && udp.src == 547))`,
     }),
     // A packet to another Subnet leaves through the Vpc's router, and its answer arrives from the physical network.
     // Connection tracking at the localnet port would drop that answer. Pods' own ports stay stateful.
-    acl('in', aclPlaces.physicalNetwork, {
+    acl('in', aclPriorities.physicalNetwork, {
       direction: 'from-lport',
       action: 'allow-stateless',
       match: `inport == ${physical} && ip`,
     }),
-    acl('out', aclPlaces.physicalNetwork, {
+    acl('out', aclPriorities.physicalNetwork, {
       direction: 'to-lport',
       action: 'allow-stateless',
       match: `outport == ${physical} && ip`,
@@ -198,14 +198,14 @@ function nodeAnswerRows(
   { name, families }: SubnetNetwork,
   vpc: string,
 ): readonly Row[] {
-  if (!world.derive(hasNodePorts, vpc)) return [];
+  if (!world.derive(isAttachedToNodes, vpc)) return [];
   const pods = groupName(physicalPodsOf(context, name));
   const join = uuidOf(context, 'Logical_Switch', `Vpc/${vpc}`, 'join');
   return families.flatMap(({ family, text }) => {
     const ip = ipOf(family);
     const acl = (direction: string, source: string, destination: string): Row => {
       const match = `${ip}.src == ${source} && ${ip}.dst == ${destination}`;
-      const columns = { ...aclPlaces.physicalNetwork, direction, action: 'allow-stateless', match };
+      const columns = { ...aclPriorities.physicalNetwork, direction, action: 'allow-stateless', match };
       return row(context, 'ACL', `Subnet/${name}`, `nodes/${direction}/${family}`, columns, join);
     };
     // In both directions: through a Service, the question takes this way too, and tracking must not see it alone.

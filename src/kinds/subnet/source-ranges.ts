@@ -3,7 +3,7 @@
  * address, which OVN's load balancers would answer. For senders outside of the cluster the nodes do the same.
  */
 import { formatCidr, parseCidrs, without } from '../../net/cidr.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import { ipOf, type Northbound, row, switchOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { GuardedService } from '../../topology/services/source-ranges.ts';
@@ -26,7 +26,7 @@ export function sourceRangeRows(
       ports.map(({ protocol, port }) => `(${ip}.dst == ${address} && ${protocol.toLowerCase()}.dst == ${port})`),
     );
     const match = `${ip}.src == {${refused.join(', ')}} && (${sockets.join(' || ')})`;
-    const columns = { ...aclPlaces.sourceRanges, direction: 'from-lport', match, action: 'drop' };
+    const columns = { ...aclPriorities.sourceRanges, direction: 'from-lport', match, action: 'drop' };
     return [row(context, 'ACL', `Subnet/${name}`, `sources/${service}/${family}`, columns, logicalSwitch)];
   });
 }

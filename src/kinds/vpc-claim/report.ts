@@ -68,10 +68,10 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
 function ending(world: World<Inputs>, { meta }: Claim): Verdict {
   const parts = remainingParts(world, keyOf(meta));
   if (parts.length === 0) return pending('Its parts are gone.');
-  const cure = world.derive(isClaimUsed, keyOf(meta))
+  const fix = world.derive(isClaimUsed, keyOf(meta))
     ? `Delete the pods and IPs in them: kubectl -n ${meta.namespace} get ips`
     : 'If this stays, ask the network admin which objects still use them.';
-  return inUse(parts.length, 'part', parts, cure);
+  return inUse(parts.length, 'part', parts, fix);
 }
 
 /** The first part that is not Ready. Its own message is for the admin and may name other teams, so only the reason is repeated. */

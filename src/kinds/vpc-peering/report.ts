@@ -122,9 +122,9 @@ function unknownRange(
   };
   const unknown = cidrs?.find((text) => !isIn(text, vpc));
   if (unknown === undefined) return undefined;
-  const cure =
+  const fix =
     other !== undefined && isIn(unknown, other)
       ? `It is in Vpc ${other}: move it to ${field === 'cidrs' ? 'peerCidrs' : 'cidrs'}.`
       : 'Create such a Subnet, or correct the range.';
-  return { value: unknown, message: `${field}: ${unknown} is in no Subnet of Vpc ${vpc}. ${cure}` };
+  return { value: unknown, message: `${field}: ${unknown} is in no Subnet of Vpc ${vpc}. ${fix}` };
 }

@@ -7,7 +7,7 @@ import { bothFamilies } from '../../net/address.ts';
 import { isWithin } from '../../net/cidr.ts';
 import { clientAliasRanges, sharedRelayAddresses } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
-import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclPriorities } from '../../northbound/priorities.ts';
 import { groupName, ipOf, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
 import { toRelayPorts } from '../../northbound/shared-service-matches.ts';
 import type { Uuid } from '../../ovsdb/index.ts';
@@ -51,13 +51,13 @@ function admissionRows(context: Northbound, world: World<Inputs>, vpc: string, l
       const name = groupName(uuidOf(context, 'Address_Set', owner, key));
       const clients = world.derive(selectedClients, selector).filter((each) => each.family === family);
       const match = `${ipOf(family)}.src == $${name} && ${toRelays}${relays ? ` && ${toRelayPorts(relays)}` : ''}`;
-      const columns = { ...aclPlaces.sharedClients, direction: 'from-lport', action: 'allow-related', match };
+      const columns = { ...aclPriorities.sharedClients, direction: 'from-lport', action: 'allow-related', match };
       return [
         row(context, 'Address_Set', owner, key, { name, addresses: new Set(clients.map(({ alias }) => alias)) }),
         row(context, 'ACL', owner, key, columns, logicalSwitch),
       ];
     });
-    const others = { ...aclPlaces.otherSharedClients, direction: 'from-lport', action: 'drop', match: toRelays };
+    const others = { ...aclPriorities.otherSharedClients, direction: 'from-lport', action: 'drop', match: toRelays };
     return [...admitted, row(context, 'ACL', owner, `services/others/${family}`, others, logicalSwitch)];
   });
 }

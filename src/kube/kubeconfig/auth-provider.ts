@@ -21,8 +21,8 @@ export function providerToken(provider: Entry, environment: Environment): KubeCo
 }
 
 function oidcToken(provider: Entry, environment: Environment): KubeConnection['token'] {
-  const cure = 'log in again, or use an exec plugin';
-  const config = provider.map('config') ?? provider.refuse(`has no config in its auth-provider: ${cure}`);
+  const fix = 'log in again, or use an exec plugin';
+  const config = provider.map('config') ?? provider.refuse(`has no config in its auth-provider: ${fix}`);
   // Without any id-token, the library would not ask for one.
   const fields = { ...config.fields, 'id-token': config.text('id-token') ?? 'expired' };
   const user = { name: 'user', authProvider: { name: 'oidc', config: fields } };
@@ -34,6 +34,6 @@ function oidcToken(provider: Entry, environment: Environment): KubeConnection['t
   };
   const authenticator = new OpenIDConnectAuth();
   const logIn = loginBy((options) => authenticator.applyAuthentication(user, options, client));
-  const fail = ({ message }: Error): never => config.refuse(`can't renew its id-token (${message}): ${cure}`);
-  return async () => (await logIn().catch(fail)).token ?? config.refuse(`has no valid id-token: ${cure}`);
+  const fail = ({ message }: Error): never => config.refuse(`can't renew its id-token (${message}): ${fix}`);
+  return async () => (await logIn().catch(fail)).token ?? config.refuse(`has no valid id-token: ${fix}`);
 }

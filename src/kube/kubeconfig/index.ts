@@ -31,7 +31,7 @@ export function contextIn(config: Kubeconfig, name: string | undefined = config.
   };
 }
 
-/** @throws KubeconfigError that names the file and the cure */
+/** @throws KubeconfigError that names the file and the fix */
 export async function connectionTo(
   { cluster, user }: Context,
   flags: Impersonation = {},

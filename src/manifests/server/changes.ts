@@ -51,12 +51,12 @@ const fixed: Readonly<Record<string, readonly string[]>> = {
 function* fixedFields(current: ManifestObject, next: ManifestObject): Mistakes {
   const { kind } = next;
   const [old = {}, spec = {}] = [current.spec, next.spec];
-  const cure = `can't be changed: delete the ${kind} and create it again`;
+  const fix = `can't be changed: delete the ${kind} and create it again`;
   const compared = (fields: readonly string[], before: Fields = old, after: Fields = spec): Mistakes =>
-    fields.map((field) => [`spec.${field}`, !isDeepStrictEqual(before[field], after[field]) && cure]);
+    fields.map((field) => [`spec.${field}`, !isDeepStrictEqual(before[field], after[field]) && fix]);
   yield* compared(memberOf(fixed, kind) ?? []);
   if (kind === 'Service') yield* serviceChanges(old, spec);
-  if (kind === 'EndpointSlice') yield ['addressType', current.addressType !== next.addressType && cure];
+  if (kind === 'EndpointSlice') yield ['addressType', current.addressType !== next.addressType && fix];
   if (kind === 'Node') yield* compared(['podCIDRs', 'providerID'].filter((field) => old[field] !== undefined));
   if (kind === 'Job' && spec.completionMode !== 'Indexed') yield* compared(['completions']);
   if (kind !== 'Pod') return;

@@ -92,8 +92,8 @@ function* ruleMistakes(at: string, { to = [], protocols = [] }: Rule): Mistakes 
   for (const [index, protocol] of protocols.entries()) {
     for (const name of ['tcp', 'udp', 'sctp'] as const) {
       const { start = 0, end = Infinity } = protocol[name]?.destinationPort?.range ?? {};
-      const cure = 'must end after its start: for one port write number';
-      yield [`${at}.protocols[${index}].${name}.destinationPort.range`, start >= end && cure];
+      const fix = 'must end after its start: for one port write number';
+      yield [`${at}.protocols[${index}].${name}.destinationPort.range`, start >= end && fix];
     }
     if (isOutside && protocol.destinationNamedPort !== undefined)
       yield [`${at}.protocols[${index}]`, 'names a port, and only pods have named ports: write its number'];

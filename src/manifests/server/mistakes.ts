@@ -1,4 +1,4 @@
-/** What the API server asks of names, labels, ports and addresses, each as a function that says what is wrong and the cure. */
+/** What the API server asks of names, labels, ports and addresses, each as a function that says what is wrong and the fix. */
 import type { LabelSelector } from '../../api/index.ts';
 import { isObjectName } from '../../api/validate.ts';
 import { parseAddress } from '../../net/address.ts';
@@ -13,7 +13,7 @@ export type Mistake = string | Omit<Misfit, 'path'> | undefined | false;
 /** Fields below some value, each with what is wrong with it. */
 export type Mistakes = Iterable<readonly [field: string, mistake: Mistake]>;
 
-export const missing = (cure = 'add it'): Mistake => ({ message: `is missing: ${cure}`, cause: 'missing' });
+export const missing = (fix = 'add it'): Mistake => ({ message: `is missing: ${fix}`, cause: 'missing' });
 
 const legacy = (what: string, right: string): Mistake => ({
   message: `${what}, which Kubernetes refuses since 1.36: write ${right}`,
@@ -129,6 +129,6 @@ function networkMistake(text: string, looseForm: typeof legacy): Mistake {
   if (parseCidr(text)?.family !== cidr.family)
     return looseForm('has leading zeros or is mapped into IPv6', formatCidr(cidr));
   const address = text.slice(0, text.indexOf('/'));
-  const cure = `${formatCidr(cidr)}, or ${asNetwork(address)} for one address`;
-  return parseAddress(address)?.value !== cidr.first && looseForm('has host bits', cure);
+  const fix = `${formatCidr(cidr)}, or ${asNetwork(address)} for one address`;
+  return parseAddress(address)?.value !== cidr.first && looseForm('has host bits', fix);
 }

@@ -116,7 +116,7 @@ export function* workloadMistakes({ kind, spec }: { readonly kind: string; reado
   if (!selector?.matchLabels && !selector?.matchExpressions)
     yield ['spec.selector', missing('write the labels of the template into matchLabels')];
   else if (!selects(selector, labels ?? {})) {
-    const cure = 'write what spec.selector selects';
-    yield ['spec.template.metadata.labels', labels ? `are not selected: ${cure}` : missing(cure)];
+    const fix = 'write what spec.selector selects';
+    yield ['spec.template.metadata.labels', labels ? `are not selected: ${fix}` : missing(fix)];
   }
 }

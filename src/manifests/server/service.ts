@@ -154,8 +154,8 @@ function* portMistakes({ type, ports = [] }: ServiceSpec): Mistakes {
     yield [`${at}.protocol`, protocolMistake(protocol)];
     yield [`${at}.appProtocol`, keyMistake(appProtocol)];
     if (nodePort === undefined || type === 'ExternalName') continue;
-    const cure = 'is not for type ClusterIP: remove it, or write type: NodePort';
-    yield [`${at}.nodePort`, type === 'ClusterIP' ? cure : nodePortMistake(nodePort)];
+    const fix = 'is not for type ClusterIP: remove it, or write type: NodePort';
+    yield [`${at}.nodePort`, type === 'ClusterIP' ? fix : nodePortMistake(nodePort)];
   }
   yield* repeats('spec.ports', ports, 'the name of a port', ({ name }) => name);
   yield* repeats('spec.ports', ports, 'a port and protocol', ({ port, protocol }) => `${port} ${protocol}`);
@@ -180,8 +180,8 @@ function* addressMistakes(spec: ServiceSpec): Mistakes {
   yield* repeats('spec.ipFamilies', ipFamilies, 'an IP family');
   yield ['spec.ipFamilyPolicy', oneOf(ipFamilyPolicy, 'SingleStack', 'PreferDualStack', 'RequireDualStack')];
   if (Math.max(clusterIPs.length, ipFamilies.length) > 1 && policyOf(spec) === 'SingleStack') {
-    const cure = 'two IP families need PreferDualStack or RequireDualStack';
-    yield ['spec.ipFamilyPolicy', ipFamilyPolicy ? `is SingleStack: ${cure}` : missing(cure)];
+    const fix = 'two IP families need PreferDualStack or RequireDualStack';
+    yield ['spec.ipFamilyPolicy', ipFamilyPolicy ? `is SingleStack: ${fix}` : missing(fix)];
   }
   for (const [index, address] of (isHeadless || !clusterIP ? [] : [clusterIP, ...clusterIPs.slice(1)]).entries()) {
     const [family, written] = [familyIn(address), ipFamilies[index]];

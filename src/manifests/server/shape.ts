@@ -1,7 +1,7 @@
 /** What is wrong with a value that has not the form that a {@link Shape} says. */
 import type { Violation } from '../../api/index.ts';
 import { mostWrong, nearest } from '../../api/nearest.ts';
-import { either, typeCures } from '../../api/validate.ts';
+import { either, typeFixes } from '../../api/validate.ts';
 import type { JsonType, Shape } from '../../generate/shape.ts';
 
 /** What is wrong with a field. */
@@ -36,7 +36,7 @@ export const except = (value: Fields, ...names: readonly string[]): Fields =>
 export function misfits(shape: Shape, value: unknown, path = ''): readonly Misfit[] {
   const types = [shape.type ?? []].flat();
   if (types.length > 0 && !types.some((type) => hasType(value, type)))
-    return [{ path, message: `has the wrong type: write ${cureOfType(shape, types, value)}`, cause: 'type' }];
+    return [{ path, message: `has the wrong type: write ${fixOfType(shape, types, value)}`, cause: 'type' }];
   if (isFields(value)) return objectMisfits(shape, value, path);
   const message = Array.isArray(value) ? listMistake(shape, value) : scalarMistake(shape, value);
   const { items } = shape;
@@ -52,8 +52,8 @@ function hasType(value: unknown, type: JsonType): boolean {
   return type === 'integer' ? Number.isInteger(value) : typeof value === type;
 }
 
-const cureOfType = ({ example }: Shape, types: readonly JsonType[], value: unknown): string =>
-  example ?? `${typeCures[types[0]!]}${value === null ? ', or remove the empty entry' : ''}`;
+const fixOfType = ({ example }: Shape, types: readonly JsonType[], value: unknown): string =>
+  example ?? `${typeFixes[types[0]!]}${value === null ? ', or remove the empty entry' : ''}`;
 
 /** An amount of a resource: sign, whole part, fraction, and a suffix or an exponent. */
 export const quantity = /^(?=.)([-+]?)(\d*)(?:\.(\d*))?([KMGTPE]i|[numkMGTPE]|[eE][-+]?\d{1,3})?$/;
@@ -94,11 +94,11 @@ function objectMisfits(shape: Shape, value: Fields, path: string): readonly Misf
   if (shape.properties && Object.keys(value).some((name) => !names.includes(name))) return found;
   const missing = (shape.required ?? []).filter((name) => !Object.hasOwn(value, name));
   const count = Object.keys(value).length;
-  const cure = count === 0 ? `is empty: write ${either(names)}` : `takes only one of ${either(names)}: split it`;
+  const fix = count === 0 ? `is empty: write ${either(names)}` : `takes only one of ${either(names)}: split it`;
   return [
     ...found,
     ...missing.map((name) => ({ path: below(path, name), message: 'is missing: add it', cause: 'missing' as const })),
-    ...(shape.choice && count !== 1 ? [{ path, message: cure }] : []),
+    ...(shape.choice && count !== 1 ? [{ path, message: fix }] : []),
   ];
 }
 
@@ -116,6 +116,6 @@ function unknownField({ properties = {}, instead }: Shape, name: string, value: 
     return memberOf((child.items ?? child).properties, name) !== undefined;
   });
   if (parents.length > 0) return { message: `is not a field here: move it below ${either(parents)}` };
-  const cure = names.length > mostListed ? 'correct its name or its indentation' : `write ${either(names)}`;
-  return { message: `is not a field here: ${cure}, or remove it`, cause: 'unknown' };
+  const fix = names.length > mostListed ? 'correct its name or its indentation' : `write ${either(names)}`;
+  return { message: `is not a field here: ${fix}, or remove it`, cause: 'unknown' };
 }

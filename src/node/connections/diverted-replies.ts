@@ -4,11 +4,11 @@ import type { Connection } from '../../kernel/connections.ts';
 import { claimedAddresses } from '../../model/indexes.ts';
 import { hasFeature } from '../../model/role.ts';
 import { type Cidr, isInRanges } from '../../net/cidr.ts';
-import { cableOf } from '../../net/link-addresses.ts';
+import { vethOf } from '../../net/link-addresses.ts';
 import { hostPort } from '../../net/text.ts';
 import type { World } from '../../store/store.ts';
 import { divertedClients } from '../../topology/egress-table/reply-paths.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
 import { relaysOf } from '../../topology/services/relay-ports.ts';
 import type { AgentInputs } from '../facts.ts';
 import { ipBehindSandbox } from '../pods/sandbox-ip.ts';
@@ -52,13 +52,13 @@ function divertedReplies(world: World<AgentInputs>): DivertedReplies {
 
 /** What the node's DNAT leads to when it keeps the address of a pod's client. */
 function targetsOf(world: World<AgentInputs>, vpc: string, address: string): readonly string[] {
-  if (world.derive(hasNodePorts, vpc)) return [address];
+  if (world.derive(isAttachedToNodes, vpc)) return [address];
   const link = world.get('Vpc', vpc)?.link;
   if (link === undefined) return [];
   return world
     .derive(relaysOf, vpc, 'exposedServices')
     .filter((relay) => relay.address === address)
-    .map(({ family, relayPort }) => hostPort(cableOf(link).link[family], relayPort));
+    .map(({ family, relayPort }) => hostPort(vethOf(link).link[family], relayPort));
 }
 
 /** Whether a connection has DNAT but no SNAT, and comes from one of these clients. */

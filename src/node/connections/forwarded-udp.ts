@@ -6,11 +6,11 @@ import { isInRanges } from '../../net/cidr.ts';
 import { hostPort } from '../../net/text.ts';
 import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
+import { appliesSnat, type Forward, type ForwardAction } from '../services/forward-actions.ts';
 import { localhost } from '../services/host-ports.ts';
 import { servicesTable } from '../services/kernel.ts';
 import { type NodeServices, nodeServices } from '../services/node-services.ts';
 import { addressesOfNodes } from '../services/service-on-node.ts';
-import { appliesSnat, type Forward, type Way } from '../services/ways.ts';
 import type { Check } from './check.ts';
 import { internalClients } from './internal-clients.ts';
 
@@ -25,9 +25,9 @@ function udpPortsOf({ own, forwards }: NodeServices): ReadonlyMap<string, Forwar
   return ports;
 }
 
-const leadsTo = (way: Way | undefined, { reply }: Connection): boolean =>
-  typeof way === 'object' &&
-  [way.to, way.withSnat?.to ?? []].some((targets) =>
+const leadsTo = (action: ForwardAction | undefined, { reply }: Connection): boolean =>
+  typeof action === 'object' &&
+  [action.to, action.withSnat?.to ?? []].some((targets) =>
     targets.some(({ address, port }) => address === reply.source && port === reply.sourcePort),
   );
 

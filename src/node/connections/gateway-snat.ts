@@ -8,7 +8,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { type SnatRule, snatRule, sourceUnder } from '../../topology/egress/snat.ts';
 import { forwardedByHop } from '../../topology/peerings/forwarding.ts';
 import { endpointsOfService } from '../../topology/services/services.ts';
-import { type AgentInputs, type GatewayPlace, local } from '../facts.ts';
+import { type AgentInputs, type GatewayOnNodes, local } from '../facts.ts';
 import type { SnatRules } from './stale-snat.ts';
 
 /** The rule of one Egress or Subnet. */
@@ -39,7 +39,7 @@ export const gatewaySnat: Derivation<AgentInputs, readonly GatewaySnat[] | undef
       .map((gateway) => snatOf(world, gateway)),
 };
 
-function snatOf(world: World<AgentInputs>, gateway: GatewayPlace): GatewaySnat {
+function snatOf(world: World<AgentInputs>, gateway: GatewayOnNodes): GatewaySnat {
   const ips = world.list(ipsByGateway, gateway.name).flatMap((key) => world.get('IP', key) ?? []);
   return {
     name: gateway.name,

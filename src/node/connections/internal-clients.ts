@@ -12,7 +12,7 @@ export const internalClients: Derivation<AgentInputs, readonly Cidr[], [node: st
   compute: (world, node) =>
     parseCidrs([
       '127.0.0.0/8',
-      ...Object.values(internalRanges.nodeCables),
+      ...Object.values(internalRanges.nodeVeths),
       ...(world.get('Host', local)?.addresses ?? []).map(({ address }) => asNetwork(address)),
       ...(world.derive(nodeEgress, node)?.families ?? []).flatMap(({ known }) => known),
     ]),

@@ -7,8 +7,8 @@ import { formatAddress } from '../../net/address.ts';
 import { type Cidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { reachedByVpc } from '../../topology/claims/peered-ranges.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
-import { hasNodeDoors } from '../../topology/services/node-doors.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
+import { hasNodeEntryPoints } from '../../topology/services/node-entry-points.ts';
 import { servingVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService, isForwarded, serviceRoutes } from '../../topology/services/services.ts';
 import { floatingInto } from '../egress/floating-addresses.ts';
@@ -83,7 +83,7 @@ const ofService: Derivation<Inputs, readonly string[]> = {
     const peers = homes.flatMap((home) => world.derive(localPeers, home));
     return [...new Set([...homes, ...peers])].flatMap((vpc) => {
       // An attached Vpc drops packets for an unserved ClusterIP before it tracks them, and its nodes serve every NodePort.
-      const isPrivate = !world.derive(hasNodePorts, vpc);
+      const isPrivate = !world.derive(isAttachedToNodes, vpc);
       const peered = homes.includes(vpc) ? undefined : world.derive(peeredRanges, vpc);
       const ofCluster = peered && scopesOf(world, key, false, peered);
       const hasLocalPolicy = isPrivate && (service.internalLocal || service.externalLocal);
@@ -98,7 +98,7 @@ const ofService: Derivation<Inputs, readonly string[]> = {
           keysOf(portKey(vpc, address, protocol, port), false),
         ),
         // A node resets a TCP connection to a closed port, which ends its entry.
-        ...(nodePort && protocol === 'UDP' && world.derive(hasNodeDoors, vpc)
+        ...(nodePort && protocol === 'UDP' && world.derive(hasNodeEntryPoints, vpc)
           ? keysOf(portKey(vpc, anyNode, protocol, nodePort), service.externalLocal)
           : []),
       ]);

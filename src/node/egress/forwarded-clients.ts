@@ -1,6 +1,7 @@
-/** Under the strict verdict a node hides the clients that it forwards into a Vpc behind a second address, which no policy exempts. */
-import { isMarked, unmark } from '../../kernel/hidden-mark.ts';
+/** Under the strict verdict the clients that a node forwards into a Vpc get SNAT to a second address, which no policy exempts. */
+
 import { chain, ipOf, set } from '../../kernel/nft.ts';
+import { isMarked, unmark } from '../../kernel/snat-mark.ts';
 import type { Family } from '../../net/address.ts';
 import { bothFamilies } from '../../net/address.ts';
 import { formatCidr, parseCidr, parseCidrs } from '../../net/cidr.ts';
@@ -13,7 +14,7 @@ import { nodeEgress } from './node-egress.ts';
 
 /**
  * Pairs of client and destination that another program, such as podman, has masqueraded to the node's own address. A connection is translated only
- * once. So the node drops the packet that shows this, and hides the client first when it tries again.
+ * once. So the node drops the packet that shows this, and applies its own SNAT first when it tries again.
  */
 const masqueraded = (family: Family): string => `masqueraded-${family}`;
 
@@ -22,7 +23,7 @@ const masqueradedSet = (family: Family): string =>
 
 /** The sets and chains for the node's table; none under the legacy verdict. No interface has the second address, so no process sends from it. */
 export function forwardedClientChains(world: World<AgentInputs>, node: string): readonly string[] {
-  const hiding: string[] = [];
+  const snatRules: string[] = [];
   const guards: string[] = [];
   const checks: string[] = [];
   for (const { vpc, interface: device, cidrs } of world.derive(nodeAttachments, node) ?? []) {
@@ -34,24 +35,26 @@ export function forwardedClientChains(world: World<AgentInputs>, node: string): 
       if (second === undefined || !join) continue;
       const { family } = join;
       const ip = ipOf(family);
-      const hide = `${unmark} snat ${ip} to ${second}`;
-      hiding.push(
+      const snat = `${unmark} snat ${ip} to ${second}`;
+      snatRules.push(
         // Pods of private Vpcs keep their source port, as in the table of node links.
-        `oifname "${device}" ${ip} saddr ${internalRanges.nodeCables[family]} meta iif != 0 ${hide}`,
+        `oifname "${device}" ${ip} saddr ${internalRanges.nodeVeths[family]} meta iif != 0 ${snat}`,
         // What the node itself sends came in through no interface.
-        `oifname "${device}" meta nfproto ${family} meta iif != 0 ${isMarked} ${hide} fully-random`,
-        `oifname "${device}" meta iif != 0 ${ip} saddr . ${ip} daddr @${masqueraded(family)} ${hide} fully-random`,
+        `oifname "${device}" meta nfproto ${family} meta iif != 0 ${isMarked} ${snat} fully-random`,
+        `oifname "${device}" meta iif != 0 ${ip} saddr . ${ip} daddr @${masqueraded(family)} ${snat} fully-random`,
       );
       // Docker's networks are known in advance, so their first packet is not lost.
       for (const network of world.get('Host', local)?.masqueradedNetworks ?? [])
         if (parseCidr(network.cidr)?.family === family)
-          hiding.push(
-            `iifname "${network.bridge}" oifname "${device}" ${ip} saddr ${network.cidr} ${hide} fully-random`,
+          snatRules.push(
+            `iifname "${network.bridge}" oifname "${device}" ${ip} saddr ${network.cidr} ${snat} fully-random`,
           );
       // OVN undoes its translation on this node only, so the answers of a ClusterIP must come back here.
       const services = world.derive(nodeEgress, node)?.families.find((each) => each.family === family)?.services ?? [];
       if (services.length > 0)
-        hiding.push(`oifname "${device}" meta iif != 0 ct original ${ip} daddr ${set(services)} ${hide} fully-random`);
+        snatRules.push(
+          `oifname "${device}" meta iif != 0 ct original ${ip} daddr ${set(services)} ${snat} fully-random`,
+        );
       const passesAsNode = `oifname "${device}" meta iif != 0 ${ip} saddr ${own} ct status & (snat | confirmed) == snat`;
       // Two rules, because a full set ends the first.
       checks.push(
@@ -65,12 +68,12 @@ export function forwardedClientChains(world: World<AgentInputs>, node: string): 
       );
     }
   }
-  if (hiding.length === 0) return [];
+  if (snatRules.length === 0) return [];
   return [
     ...bothFamilies.map(masqueradedSet),
     ...chain('guard-forwarded', 'type filter hook forward priority -10; policy accept;', guards),
     // Before the tables of node links and of Services, which would masquerade.
-    ...chain('hide-forwarded', 'type nat hook postrouting priority 85; policy accept;', hiding),
+    ...chain('hide-forwarded', 'type nat hook postrouting priority 85; policy accept;', snatRules),
     ...chain('check-forwarded', 'type filter hook postrouting priority 110; policy accept;', checks),
   ];
 }

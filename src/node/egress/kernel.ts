@@ -3,7 +3,7 @@
  * of one changes a rule, which the agent notices.
  */
 
-import { cables, chain, ipOf, quoted, set } from '../../kernel/nft.ts';
+import { chain, ipOf, quoted, set, veths } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import { REPLY_MARK } from '../../kernel/reply-flows.ts';
 import { formatCidr } from '../../net/cidr.ts';
@@ -43,7 +43,7 @@ function egressTableOf(egress: NodeEgress, first: readonly string[], chains: rea
       // The kernel's datapath passes the mark on. A reply that entered a Vpc with it would be sent back to the node.
       `iifname ${quoted(egress.interfaces)} meta mark ${REPLY_MARK} meta mark set 0`,
       // Answers of Services to a node link: their addresses are no Subnet's.
-      `iifname ${quoted(egress.interfaces)} oifname ${cables} ct state { established, related } accept`,
+      `iifname ${quoted(egress.interfaces)} oifname ${veths} ct state { established, related } accept`,
       ...apart(egress.interfaces),
       // Connections to the node's own ports, and their answers, which come from addresses of Services.
       `iifname ${quoted(egress.interfaces)} ct status dnat accept`,
@@ -79,7 +79,7 @@ function guards(
   const strange = known.length > 0 ? `${ip} saddr != ${set(known)}` : `meta nfproto ${family}`;
   return [
     ...(services.length > 0 ? [`${from} oifname ${quoted(interfaces)} ${ip} daddr ${set(services)} drop`] : []),
-    // Answers of ClusterIPs to clients that the node hides.
+    // Replies from ClusterIPs to clients that got SNAT on this node.
     ...(services.length > 0 ? [`${from} ${ip} saddr ${set(services)} ct direction reply ct status snat accept`] : []),
     // A connection that begins before its Subnet is known here would never be masqueraded.
     `${from} oifname != ${quoted(interfaces)} ${strange} drop`,

@@ -1,4 +1,4 @@
-/** What a node does with the traffic of Vpcs that leaves through it: which sources it hides behind its own address, and what it never lets pass. */
+/** What a node does with the traffic of Vpcs that leaves through it: which sources it masquerades, and what it never lets pass. */
 
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
@@ -8,7 +8,7 @@ import { compare } from '../../model/precedence.ts';
 import { bothFamilies, type Family, formatAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, outermost, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf, hasNodePorts, joinNetworkOf } from '../../topology/join-network/join-network.ts';
+import { configOf, isAttachedToNodes, joinNetworkOf } from '../../topology/join-network/join-network.ts';
 import type { AgentInputs, SandboxFacts } from '../facts.ts';
 import { nodeAttachments } from '../join-network/node-attachments.ts';
 import { nodeLinks } from '../node-links/node-links.ts';
@@ -99,9 +99,9 @@ function egressInFamily(
   floating: readonly FloatingAddress[],
   hybrid: NodeEgressFamily['exceptions'],
 ): NodeEgressFamily {
-  const hidden = networks.filter(({ snat }) => snat);
+  const withSnat = networks.filter(({ snat }) => snat);
   const lists = new Map<string, { sources: Cidr[]; destinations: readonly string[] }>();
-  for (const { cidr, exceptions } of hidden) {
+  for (const { cidr, exceptions } of withSnat) {
     const destinations = texts(exceptions.filter((each) => each.family === family));
     if (destinations.length === 0) continue;
     const key = destinations.join(' ');
@@ -112,7 +112,7 @@ function egressInFamily(
   return {
     family,
     known: texts(networks.map(({ cidr }) => cidr)),
-    masqueraded: texts(hidden.map(({ cidr }) => cidr)),
+    masqueraded: texts(withSnat.map(({ cidr }) => cidr)),
     exceptions: [...lists]
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([, { sources, destinations }]) => ({ sources: texts(sources), destinations }))
@@ -140,7 +140,8 @@ export function masqueradedAddresses(
   sandbox: Pick<SandboxFacts, 'pod' | 'port' | 'addresses'>,
 ): readonly string[] {
   const subnet = world.get('Subnet', world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '');
-  if (subnet?.spec.vpc === undefined || isPhysical(subnet) || !world.derive(hasNodePorts, subnet.spec.vpc)) return [];
+  if (subnet?.spec.vpc === undefined || isPhysical(subnet) || !world.derive(isAttachedToNodes, subnet.spec.vpc))
+    return [];
   return sandbox.addresses.map(({ cidr }) => cidr.split('/')[0]!);
 }
 

@@ -14,7 +14,7 @@ import { contains, formatCidr, networkOfOne, outermost, overlaps, parseCidr, par
 import type { Derivation, World } from '../../store/store.ts';
 import { type ReachedRanges, reachedFromSubnet } from '../../topology/claims/peered-ranges.ts';
 import { nodesThroughVpc, overlayMtu, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
 import { nodeAddresses } from '../../topology/join-network/node-addresses.ts';
 import { addressesOfService, attachedVpcOf, endpointsOfService, isInVpc } from '../../topology/services/services.ts';
 import { subnetNetwork } from '../../topology/subnets/subnets.ts';
@@ -102,7 +102,8 @@ const routesToNodes: Derivation<Inputs, readonly PodRoute[]> = {
   name: 'routesToNodes',
   compute(world, name) {
     const network = world.derive(subnetNetwork, name);
-    if (!network?.vpc || isPhysical(world.get('Subnet', name)) || !world.derive(hasNodePorts, network.vpc)) return [];
+    if (!network?.vpc || isPhysical(world.get('Subnet', name)) || !world.derive(isAttachedToNodes, network.vpc))
+      return [];
     return [...new Set(world.derive(nodeAddresses, ''))].flatMap((text) => {
       const address = parseAddress(text)!;
       const own = network.families.find(({ family }) => family === address.family);
@@ -227,7 +228,7 @@ const isServedIn: Derivation<Inputs, boolean, [service: string, vpc: string]> = 
         ({ address }) =>
           isInVpc(world, vpc, address) ||
           isNear(world, vpc, address) ||
-          (world.derive(hasNodePorts, vpc) && attachedVpcOf(world, address) === undefined),
+          (world.derive(isAttachedToNodes, vpc) && attachedVpcOf(world, address) === undefined),
       ),
 };
 

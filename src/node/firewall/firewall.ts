@@ -1,7 +1,7 @@
 /** What a node needs of its own firewall, and of a kube-proxy that was there before. */
 
 import type { NodePortNeed } from '../../kernel/firewall/findings.ts';
-import { cniCables } from '../../kernel/firewall/openings.ts';
+import { cniVeths } from '../../kernel/firewall/openings.ts';
 import { borderDevice, wireGuardPrefix } from '../../kernel/marks.ts';
 import type { KernelObject } from '../../kernel/objects.ts';
 import { hasFeature } from '../../model/role.ts';
@@ -42,7 +42,7 @@ export function firewallKernel(world: World<AgentInputs>, node: string): readonl
     .concat(world.derive(hybridEnd, node) ? [hybridDevice] : []);
   // Beside another plugin, the firewall stays untouched until the node has an interface that needs it.
   if (hasFeature(world, 'cniLinkNames') && interfaces && interfaces.length + linkCount(world, node) > 0)
-    interfaces.push(cniCables);
+    interfaces.push(cniVeths);
   const tunnels = tunnelNeeds(world, node);
   const ports = [
     ...(isEncrypted ? tunnels.flatMap(encryptionNeeds) : tunnels),

@@ -8,11 +8,11 @@ import { familyOf, parseAddress } from '../../net/address.ts';
 import { nodeGatewayAddresses } from '../../net/link-addresses.ts';
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { type AgentInputs, type GatewayPlace, local } from '../facts.ts';
+import { type AgentInputs, type GatewayOnNodes, local } from '../facts.ts';
 import { isAttached } from '../uplinks/uplink.ts';
 
 /** What an agent keeps of a Gateway. */
-export function gatewayPlaceOf({ metadata, spec, status }: Gateway): GatewayPlace {
+export function gatewayOnNodesOf({ metadata, spec, status }: Gateway): GatewayOnNodes {
   return {
     name: metadata.name,
     vpc: spec.vpc,
@@ -27,7 +27,7 @@ export function gatewayPlaceOf({ metadata, spec, status }: Gateway): GatewayPlac
 /** The translations that a node may have in its connection tracking. */
 export interface NodeTranslations {
   /** The Gateways that the node carries, or is ready to. */
-  readonly gateways: readonly Pick<GatewayPlace, 'name' | 'vpc' | 'addresses'>[];
+  readonly gateways: readonly Pick<GatewayOnNodes, 'name' | 'vpc' | 'addresses'>[];
   /** The Vpc of each Subnet whose pods can use these Gateways. */
   readonly subnets: ReadonlyMap<string, string>;
   /** The pod's address for each floating address that the node may translate. */
@@ -78,7 +78,7 @@ const serviceAddressesOfEgresses = (world: World<AgentInputs>, gateway: string):
   });
 
 /** The IPs for which a Gateway answers: floating ones, and those of Services. */
-const answeredBy = (world: World<AgentInputs>, { name }: GatewayPlace): readonly IPFacts[] =>
+const answeredBy = (world: World<AgentInputs>, { name }: GatewayOnNodes): readonly IPFacts[] =>
   world.list(ipsByGateway, name).flatMap((key) => world.get('IP', key) ?? []);
 
 /** Who has the addresses of an IP now. A virtual machine and a virtual IP keep their connections when they move to another pod. */

@@ -59,13 +59,13 @@ export function encapsulationFinding(world: World<AgentInputs>, node: string): F
 }
 
 /** The IPv4 addresses of node links are link-local, so no kubelet chooses one of those. */
-const nodeCables = parseCidr(internalRanges.nodeCables.ipv6)!;
+const nodeVeths = parseCidr(internalRanges.nodeVeths.ipv6)!;
 
 /** Whether Subnetes itself gave an address to the node. Such an address can't carry tunnels, because other nodes reach it only through them. */
 export function isOverlayAddress(world: World<AgentInputs>, node: string, text: string): boolean {
   const joined = (world.get('NodeNetwork', node)?.attachments ?? []).flatMap(({ addresses = [] }) => addresses);
   const hosts = joined.flatMap((each) => parseAddress(each) ?? []).map(networkOfOne);
-  return isInRanges([...hosts, nodeCables], text);
+  return isInRanges([...hosts, nodeVeths], text);
 }
 
 /**

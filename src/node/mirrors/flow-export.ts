@@ -109,6 +109,6 @@ function stateOf(world: World<AgentInputs>, name: string): AgentInputs['Mirror']
   const { state, message = '' } = world.get('Programming', owner) ?? {};
   if (state === 'programmed') return { state: 'Ready', message: '' };
   if (state !== 'failed') return { state: 'Pending', message: '' };
-  const cure = 'Another program may export flows of br-int already: see ovs-vsctl list Bridge br-int';
-  return { state: 'Failed', message: `Open vSwitch refused it: ${message} ${cure}` };
+  const fix = 'Another program may export flows of br-int already: see ovs-vsctl list Bridge br-int';
+  return { state: 'Failed', message: `Open vSwitch refused it: ${message} ${fix}` };
 }

@@ -4,7 +4,7 @@
  * queries go to the DNS server directly, and nothing is learned.
  */
 import { namesTable } from '../../kernel/marks.ts';
-import { cables, chain, ipOf, set } from '../../kernel/nft.ts';
+import { chain, ipOf, set, veths } from '../../kernel/nft.ts';
 import { bothFamilies, familyOf } from '../../net/address.ts';
 import { bypassDscp } from '../../topology/services/dns-service.ts';
 
@@ -24,7 +24,7 @@ export function steeringRuleset({ addresses, ports, to }: SteeredServer): string
     const own = addresses.filter((address) => familyOf(address) === family);
     if (own.length === 0) return [];
     const dns = `meta l4proto { tcp, udp } th dport ${set(ports.map(String))}`;
-    return [`iifname ${cables} ${ipOf(family)} daddr ${set(own)} ${ipOf(family)} dscp != ${bypassDscp} ${dns}`];
+    return [`iifname ${veths} ${ipOf(family)} daddr ${set(own)} ${ipOf(family)} dscp != ${bypassDscp} ${dns}`];
   });
   return [
     `table ${namesTable} {`,
@@ -43,7 +43,7 @@ export function steeringRuleset({ addresses, ports, to }: SteeredServer): string
       queries.map((match) => `${match} redirect to :${to}`),
     ),
     ...chain('input', 'type filter hook input priority filter; policy accept;', [
-      `iifname != ${cables} meta l4proto { tcp, udp } th dport ${to} drop`,
+      `iifname != ${veths} meta l4proto { tcp, udp } th dport ${to} drop`,
     ]),
     '}',
   ]

@@ -3,7 +3,7 @@
  * This table closes what only the node's kernel knows, such as a second address of the node, and limits the connections of each link.
  */
 
-import { ipOf, quoted, set, cables as usualCables } from '../../kernel/nft.ts';
+import { ipOf, quoted, set, veths as usualVeths } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import type { TableContent } from '../../kernel/table-content.ts';
 import { bothFamilies, familyOf } from '../../net/address.ts';
@@ -29,7 +29,7 @@ export function guardTableOf(
   links: readonly GuardedLink[],
   interfaces: readonly string[],
   publicParts: TableContent,
-  cables: string = usualCables,
+  veths: string = usualVeths,
 ): Table {
   const sets = new Map(publicParts.sets);
   const chains = new Map(publicParts.chains);
@@ -43,8 +43,8 @@ export function guardTableOf(
   const jumps: Record<'input' | 'from' | 'to', string[]> = { input: [], from: [], to: [] };
   for (const { devices, egress, ports = [], balanced = [], limit } of links) {
     const addChain = (purpose: keyof typeof jumps, rules: readonly string[]): void => {
-      chains.set(`${purpose}-${devices.cable}`, { rules });
-      jumps[purpose].push(`"${devices.cable}" : jump ${purpose}-${devices.cable}`);
+      chains.set(`${purpose}-${devices.veth}`, { rules });
+      jumps[purpose].push(`"${devices.veth}" : jump ${purpose}-${devices.veth}`);
     };
     addChain('to', limitRules('oif', limit));
     if (!egress) continue;
@@ -61,7 +61,7 @@ export function guardTableOf(
   const dispatch = (key: string, elements: readonly string[]): readonly string[] =>
     elements.length === 0 ? [] : [`ct state new ${key} vmap ${set(elements)}`];
   // After the other filters, so that what they drop is not counted. The kernel applies no NAT to invalid packets.
-  const invalid = `ct state invalid iifname ${cables} drop`;
+  const invalid = `ct state invalid iifname ${veths} drop`;
   chains.set('input', {
     hook: 'type filter hook input priority 20; policy accept;',
     rules: [invalid, ...dispatch('iifname', jumps.input)],

@@ -24,17 +24,17 @@ import { serviceLinkCidrs, serviceLinkRouter, sharingVpcs } from '../../topology
 import { tenantSources } from '../../topology/services/tenant-sources.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { withNeededForwarding } from '../host/forwarding.ts';
-import { cablesOf } from '../host/link-names.ts';
+import { vethsOf } from '../host/link-names.ts';
 import { guardTableOf } from './guard-table.ts';
 import { insideDevices, linksTableOf, missingLinksTableOf, serviceTableOf, vpcTableOf } from './link-tables.ts';
 import {
-  type CableEnd,
   gatewayLinks,
   type LinkedPort,
   type NodeLink,
   nodeLinks,
   type ServiceLink,
   serviceLinks,
+  type VethEnd,
   type Wiring,
 } from './node-links.ts';
 import { type PublicPort, publicPortParts } from './public-ports.ts';
@@ -55,14 +55,14 @@ export function nodeLinksKernel(
   const device = attachments.find(({ vpc }) => vpc === defaultName)?.interface;
   const isSharing = device !== undefined && world.derive(sharingVpcs, '').length > 0;
   // No Vpc has a dot in its name.
-  const missing = isSharing ? [['.missing', [missingLinksTableOf(device, cablesOf(world))]] as const] : [];
+  const missing = isSharing ? [['.missing', [missingLinksTableOf(device, vethsOf(world))]] as const] : [];
   if (links.length + services.length + gateways.length === 0) return new Map(missing);
   const isUserspace = world.get('Host', local)?.datapath === 'Userspace';
   const clients = services.flatMap((each) => each.shared).flatMap((each) => each.clients);
   const shared = linksTableOf(
     services.flatMap(({ offered }) => offered),
     device === undefined ? undefined : { device, clients },
-    cablesOf(world),
+    vethsOf(world),
   );
   const guarded = new Set([
     ...links.filter(({ egress, exposed }) => egress || exposed),
@@ -75,7 +75,7 @@ export function nodeLinksKernel(
     ),
     // A node has the same addresses on all service links.
     ...[...new Set(services.flatMap(({ tenants }) => tenants))].map((address) => ({
-      devices: cablesOf(world),
+      devices: vethsOf(world),
       address,
     })),
   ];
@@ -83,7 +83,7 @@ export function nodeLinksKernel(
     [...guarded].map((each) => ({ ...each, limit: connectionLimitOf(world, each.vpc) })),
     attachments.flatMap((each) => each.interface ?? []),
     publicPortParts([...links, ...gateways].some(({ egress }) => egress) ? publicPorts() : [], sources),
-    cablesOf(world),
+    vethsOf(world),
   );
   // If the guard can't be written, the reconciler does not go on to the routes of the links that own it.
   const entry = (name: string, each: NodeLink | ServiceLink, objects: readonly KernelObject[]) =>
@@ -109,13 +109,13 @@ export function nodeLinksKernel(
 const hasRelays = ({ exposed, shared }: ServiceLink): boolean => exposed.length + shared.length > 0;
 
 /** A route to one range of each family. */
-const routesTo = (ranges: CableEnd, via: CableEnd, device: string): readonly Route[] =>
+const routesTo = (ranges: VethEnd, via: VethEnd, device: string): readonly Route[] =>
   bothFamilies.map((family) => route({ to: ranges[family], via: via[family], device }));
 
-const cidrsOf = ({ ipv4, ipv6 }: CableEnd): readonly string[] => [`${ipv4}/30`, `${ipv6}/126`];
+const cidrsOf = ({ ipv4, ipv6 }: VethEnd): readonly string[] => [`${ipv4}/30`, `${ipv6}/126`];
 
 /** A route to each address of these ports. */
-const hostRoutes = (ports: readonly Pick<LinkedPort, 'address'>[], via: CableEnd, device: string): readonly Route[] =>
+const hostRoutes = (ports: readonly Pick<LinkedPort, 'address'>[], via: VethEnd, device: string): readonly Route[] =>
   [...new Set(ports.map(({ address }) => address))].map((address) => {
     const family = familyOfText(address);
     return route({ to: `${address}/${family === 'ipv6' ? 128 : 32}`, via: via[family], device });
@@ -131,7 +131,7 @@ export function nodeLinkObjects(
   shared: Table = linksTableOf([]),
   name: string = nodeLink.vpc,
 ): readonly KernelObject[] {
-  const { cable, networks, ports, egress, exposed, balanced } = nodeLink;
+  const { veth, networks, ports, egress, exposed, balanced } = nodeLink;
   const inVpc = { ipv4: linkEnds.ipv4.node, ipv6: linkEnds.ipv6.node };
   return wiredObjects(nodeLink, isUserspace, shared, {
     name,
@@ -141,15 +141,15 @@ export function nodeLinkObjects(
     // Without egress, exposed Services or chosen endpoints there is no default route: what the Vpc may not use can't leave.
     routes: [
       ...networks.map((to) => route({ to, via: linkEnds[familyOfText(to)].router, device: insideDevices.vpc })),
-      ...hostRoutes(ports, cable.node, insideDevices.node),
-      ...(egress || exposed || balanced ? routesTo(everything, cable.node, insideDevices.node) : []),
+      ...hostRoutes(ports, veth.node, insideDevices.node),
+      ...(egress || exposed || balanced ? routesTo(everything, veth.node, insideDevices.node) : []),
     ],
   });
 }
 
 /** The objects of one service link. The node routes the offered ClusterIPs into it, and OVN chooses the endpoint. */
 function serviceLinkObjects(serviceLink: ServiceLink, isUserspace: boolean, shared: Table): readonly KernelObject[] {
-  const { vpc, devices, cable, end, offered, probes } = serviceLink;
+  const { vpc, devices, veth, end, offered, probes } = serviceLink;
   return [
     ...wiredObjects(serviceLink, isUserspace, shared, {
       name: serviceLinkName(vpc),
@@ -161,13 +161,13 @@ function serviceLinkObjects(serviceLink: ServiceLink, isUserspace: boolean, shar
         ...(hasRelays(serviceLink) ? routesTo(everything, serviceLinkRouter, insideDevices.vpc) : []),
         ...hostRoutes(
           serviceLink.tenants.map((address) => ({ address })),
-          cable.node,
+          veth.node,
           insideDevices.node,
         ),
-        ...(serviceLink.shared.length > 0 ? routesTo(clientAliasRanges, cable.node, insideDevices.node) : []),
+        ...(serviceLink.shared.length > 0 ? routesTo(clientAliasRanges, veth.node, insideDevices.node) : []),
       ],
     }),
-    ...hostRoutes(offered, cable.link, devices.cable),
+    ...hostRoutes(offered, veth.link, devices.veth),
   ];
 }
 
@@ -181,7 +181,7 @@ interface Namespace {
 }
 
 function wiredObjects(
-  { devices, cable, mtu }: Wiring,
+  { devices, veth, mtu }: Wiring,
   isUserspace: boolean,
   shared: Table,
   { name: netns, table, mac, addresses, routes }: Namespace,
@@ -190,7 +190,7 @@ function wiredObjects(
   return [
     { kind: 'Netns', name: netns },
     { kind: 'Veth', in: netns, name: vpc, peer: devices.port },
-    { kind: 'Veth', in: netns, name: node, peer: devices.cable },
+    { kind: 'Veth', in: netns, name: node, peer: devices.veth },
     ...inside(netns, [
       table,
       ...forwarding,
@@ -201,7 +201,7 @@ function wiredObjects(
       ...(isUserspace ? [{ kind: 'Checksums', device: vpc } as const] : []),
       link({ name: 'lo' }),
       link({ name: vpc, mac, mtu, addresses }),
-      link({ name: node, mtu, addresses: cidrsOf(cable.link) }),
+      link({ name: node, mtu, addresses: cidrsOf(veth.link) }),
       ...routes,
     ]),
     shared,
@@ -209,10 +209,10 @@ function wiredObjects(
     // 1: no link-local address.
     sysctl(`net/ipv6/conf/${devices.port}/addr_gen_mode`, 1),
     // Without one, the kernel solicits no neighbour for a packet that it forwards (ndisc_send_ns), such as the answer of a Service.
-    ...['accept_dad', 'addr_gen_mode'].map((name) => sysctl(`net/ipv6/conf/${devices.cable}/${name}`, 0)),
+    ...['accept_dad', 'addr_gen_mode'].map((name) => sysctl(`net/ipv6/conf/${devices.veth}/${name}`, 0)),
     // The node may have IPv6 switched off for new interfaces.
-    sysctl(`net/ipv6/conf/${devices.cable}/disable_ipv6`, 0),
+    sysctl(`net/ipv6/conf/${devices.veth}/disable_ipv6`, 0),
     link({ name: devices.port, mtu, addresses: [] }),
-    link({ name: devices.cable, mtu, addresses: cidrsOf(cable.node) }),
+    link({ name: devices.veth, mtu, addresses: cidrsOf(veth.node) }),
   ];
 }

@@ -1,8 +1,8 @@
 /** The nftables tables of node links (nft(8)): one in the namespace of each Vpc, and one for all on the node. */
 
-import { unmark } from '../../kernel/hidden-mark.ts';
-import { chain, ipOf, set, cables as usualCables } from '../../kernel/nft.ts';
+import { chain, ipOf, set, veths as usualVeths } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
+import { unmark } from '../../kernel/snat-mark.ts';
 import type { Relay } from '../../model/relays.ts';
 import { bothFamilies, type Family, familyOf, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
@@ -14,7 +14,7 @@ import { type RelayedList, relayPortRanges } from '../../topology/services/relay
 import { balancingRules } from './link-endpoints.ts';
 import type { LinkEgress, LinkedPort, NodeLink, ServiceLink } from './node-links.ts';
 
-/** Interfaces in the namespace of a Vpc: towards its router, and the cable to the node. */
+/** Interfaces in the namespace of a Vpc: towards its router, and the veth pair to the node. */
 export const insideDevices = { vpc: 'vpc', node: 'node' } as const;
 
 /**
@@ -41,12 +41,12 @@ export function vpcTableOf({ ports, probes, egress, exposed = [], balanced = [] 
       ...probeRules(probes),
       ...balanced.flatMap(balancingRules).map((rule) => `iifname "${vpc}" ${rule}`),
       // Pods trust the link's own address, so a client that has lost its address to SNAT must not come this way.
-      ...bothFamilies.flatMap((family) => relayRules(exposed, family, `!= ${internalRanges.nodeCables[family]}`)),
+      ...bothFamilies.flatMap((family) => relayRules(exposed, family, `!= ${internalRanges.nodeVeths[family]}`)),
     ]),
     ...commonChains([
       ...(exposed.length > 0
         ? bothFamilies.map(
-            (family) => `iifname "${node}" ${ipOf(family)} saddr != ${internalRanges.nodeCables[family]} return`,
+            (family) => `iifname "${node}" ${ipOf(family)} saddr != ${internalRanges.nodeVeths[family]} return`,
           )
         : []),
       ...(egress?.limitsPorts
@@ -94,7 +94,7 @@ function relayRules(relays: readonly Relay[], family: Family, sources: string): 
     const elements = relays
       .filter((relay) => relay.family === family && relay.protocol === protocol)
       .map(({ relayPort, address, port }) => `${relayPort} : ${address} . ${port}`);
-    const match = `iifname "${insideDevices.node}" ${ip} saddr ${sources} ${ip} daddr ${internalRanges.nodeCables[family]}`;
+    const match = `iifname "${insideDevices.node}" ${ip} saddr ${sources} ${ip} daddr ${internalRanges.nodeVeths[family]}`;
     return elements.length === 0 ? [] : [`${match} dnat ${ip} to ${protocol.toLowerCase()} dport map ${set(elements)}`];
   });
 }
@@ -106,10 +106,10 @@ function ruleIntoOvn(family: Family, sources: string): string {
 }
 
 /** In the namespace of a service link, the node may open connections to the offered, probed and relay ports. The Vpc may only answer. */
-export function serviceTableOf({ offered, probes, exposed, shared, cable, tenants }: ServiceLink): Table {
+export function serviceTableOf({ offered, probes, exposed, shared, veth, tenants }: ServiceLink): Table {
   const { vpc, node } = insideDevices;
   const relayed = bothFamilies.flatMap((family) => [
-    ...relayRules(exposed, family, set([cable.node[family], ...tenants.filter((each) => familyOf(each) === family)])),
+    ...relayRules(exposed, family, set([veth.node[family], ...tenants.filter((each) => familyOf(each) === family)])),
     ...shared.flatMap(({ relays, clients }) => {
       const aliases = clients.filter((client) => client.family === family).map(({ alias }) => alias);
       if (aliases.length === 0) return [];
@@ -171,10 +171,10 @@ const commonChains = (exceptions: readonly string[]): readonly string[] => [
 ];
 
 const toRelay = (field: RelayedList, family: Family): string =>
-  `${ipOf(family)} daddr ${internalRanges.nodeCables[family]} ${withPorts} th dport ${portRange(field)}`;
+  `${ipOf(family)} daddr ${internalRanges.nodeVeths[family]} ${withPorts} th dport ${portRange(field)}`;
 
 /** OVN sends every pod of the default Vpc to the relay ports of a shared Service. A node without that link would use its default route. */
-export const missingLinksTableOf = (device: string, cables: string): Table =>
+export const missingLinksTableOf = (device: string, veths: string): Table =>
   table(
     'subnetes-missing-links',
     chain(
@@ -182,14 +182,14 @@ export const missingLinksTableOf = (device: string, cables: string): Table =>
       'type filter hook forward priority filter; policy accept;',
       bothFamilies.map(
         (family) =>
-          `iifname "${device}" oifname != ${cables} ${toRelay('sharedServices', family)} ct direction original counter drop`,
+          `iifname "${device}" oifname != ${veths} ${toRelay('sharedServices', family)} ct direction original counter drop`,
       ),
     ),
   );
 
 /** Matches packets that the node sends to a relay port of any link. */
-const intoRelay = (field: RelayedList, family: Family, cables = usualCables): string =>
-  `oifname ${cables} ${toRelay(field, family)}`;
+const intoRelay = (field: RelayedList, family: Family, veths = usualVeths): string =>
+  `oifname ${veths} ${toRelay(field, family)}`;
 
 /** The pods of this node that may use shared Services, and the node's interface into their Vpc. */
 export interface LocalClients {
@@ -224,33 +224,33 @@ function clientRules({
 export const linksTableOf = (
   offered: readonly LinkedPort[],
   local: LocalClients = { device: '', clients: [] },
-  cables: string = usualCables,
+  veths: string = usualVeths,
 ): Table =>
   table('subnetes-links', [
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
-      `oifname != ${cables} accept`,
+      `oifname != ${veths} accept`,
       'ct state { established, related } accept',
-      ...bothFamilies.map((family) => `${intoRelay('exposedServices', family, cables)} ct status dnat accept`),
+      ...bothFamilies.map((family) => `${intoRelay('exposedServices', family, veths)} ct status dnat accept`),
       ...clientRules(local).map(({ forward }) => forward),
       'drop',
     ]),
     ...chain('output', 'type filter hook output priority filter; policy accept;', [
-      `oifname ${cables} ct status dnat accept`,
+      `oifname ${veths} ct status dnat accept`,
       ...bothFamilies.flatMap((family) => {
         const own = [...new Set(offered.map(({ address }) => address))].filter((each) => familyOf(each) === family);
-        return own.length === 0 ? [] : [`oifname ${cables} ${ipOf(family)} daddr ${set(own)} accept`];
+        return own.length === 0 ? [] : [`oifname ${veths} ${ipOf(family)} daddr ${set(own)} accept`];
       }),
-      `oifname ${cables} ct state new reject with icmpx no-route`,
+      `oifname ${veths} ct state new reject with icmpx no-route`,
     ]),
     // Before the table of Services, whose translation would choose a new source port. The mark is that table's.
     ...chain('postrouting', 'type nat hook postrouting priority 90; policy accept;', [
       ...bothFamilies.map(
         (family) =>
-          `${ipOf(family)} saddr ${internalRanges.nodeCables[family]} meta mark set meta mark & 0xffffbfff masquerade`,
+          `${ipOf(family)} saddr ${internalRanges.nodeVeths[family]} meta mark set meta mark & 0xffffbfff masquerade`,
       ),
       ...clientRules(local).map(({ snat }) => snat),
       // The table of Services has marked those clients of exposed Services that get SNAT.
-      ...bothFamilies.map((family) => `meta iif != 0 ${intoRelay('exposedServices', family, cables)} return`),
-      `oifname ${cables} ${unmark} masquerade`,
+      ...bothFamilies.map((family) => `meta iif != 0 ${intoRelay('exposedServices', family, veths)} return`),
+      `oifname ${veths} ${unmark} masquerade`,
     ]),
   ]);

@@ -1,8 +1,8 @@
 /**
  * The node links that a node has: one for each Vpc whose pods run here and which needs one. On the node a link ends in a network namespace of
- * its own, because Vpcs may have equal ranges. A cable joins the namespace with the node's network:
+ * its own, because Vpcs may have equal ranges. A veth pair joins the namespace with the node's network:
  *
- *   pod ── Vpc's router ── localport │ namespace of the Vpc │ ── cable ── node
+ *   pod ── Vpc's router ── localport │ namespace of the Vpc │ ── veth pair ── node
  *                       169.254.128.2                 169.254.64.0/18
  *
  * A service link is wired the same way, and carries connections in the other direction. So is the link of a Gateway with
@@ -18,14 +18,14 @@ import { compare } from '../../model/precedence.ts';
 import type { Relay } from '../../model/relays.ts';
 import { hasFeature } from '../../model/role.ts';
 import { formatCidr, isInRanges, outermost, parseCidrs, type Range } from '../../net/cidr.ts';
-import { cableOf, nodeGatewayAddresses } from '../../net/link-addresses.ts';
+import { nodeGatewayAddresses, vethOf } from '../../net/link-addresses.ts';
 import { asNetwork } from '../../net/text.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { exposesServices, subnetsLeavingByLink } from '../../topology/egress/egress.ts';
 import { keepsClientAddresses } from '../../topology/egress-table/reply-paths.ts';
 import { gatewayLinkNumber } from '../../topology/gateways/node-gateways.ts';
-import { configOf, hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { configOf, isAttachedToNodes } from '../../topology/join-network/join-network.ts';
 import { domainNames } from '../../topology/names/learned-addresses.ts';
 import { nodeLinkNumber } from '../../topology/node-links/node-link-numbers.ts';
 import { openDestinations } from '../../topology/node-links/open-destinations.ts';
@@ -46,7 +46,7 @@ import { clientsOfService } from '../../topology/services/shared-services.ts';
 import { tenantSources } from '../../topology/services/tenant-sources.ts';
 import { fallbackMtu, subnetNetwork } from '../../topology/subnets/subnets.ts';
 import { type AgentInputs, local } from '../facts.ts';
-import { cablePrefixOf } from '../host/link-names.ts';
+import { vethPrefixOf } from '../host/link-names.ts';
 import { interfaceKeys } from '../ownership.ts';
 import { ipOfSandbox } from '../pods/sandbox-ip.ts';
 import { portRows } from '../port.ts';
@@ -60,8 +60,8 @@ export interface LinkedPort {
   readonly port: number;
 }
 
-/** One end of a cable. */
-export interface CableEnd {
+/** One end of a veth pair. */
+export interface VethEnd {
   readonly ipv4: string;
   readonly ipv6: string;
 }
@@ -69,10 +69,10 @@ export interface CableEnd {
 /** What node links and service links have in common. */
 export interface Wiring {
   readonly vpc: string;
-  /** Interfaces on the node: the one on the integration bridge, and the cable's. */
-  readonly devices: { readonly port: string; readonly cable: string };
-  /** Addresses of the cable: the node's end, and the namespace's. */
-  readonly cable: { readonly node: CableEnd; readonly link: CableEnd };
+  /** Interfaces on the node: the one on the integration bridge, and the veth pair's. */
+  readonly devices: { readonly port: string; readonly veth: string };
+  /** Addresses of the veth pair: the node's end, and the namespace's. */
+  readonly veth: { readonly node: VethEnd; readonly link: VethEnd };
   /** Largest packet in bytes. */
   readonly mtu: number;
 }
@@ -200,7 +200,7 @@ const networksOf = (world: World<AgentInputs>, subnets: readonly string[]): read
 const egressFrom = (world: World<AgentInputs>, vpc: string, sources: readonly string[]): LinkEgress => ({
   sources,
   destinations: world.derive(openDestinations, vpc),
-  limitsPorts: !world.derive(hasNodePorts, vpc),
+  limitsPorts: !world.derive(isAttachedToNodes, vpc),
 });
 
 /** The relays of the Services that the controller has confirmed. A hand-written EndpointSlice may name any address, so only the Vpc's own count. */
@@ -285,11 +285,11 @@ const subnetsInForce = (world: World<AgentInputs>, vpc: string): readonly string
   });
 
 function wiringOf(world: World<AgentInputs>, node: string, vpc: string, number: number): Wiring {
-  const [port, cable] = [linkDevicePrefixes.port, cablePrefixOf(world)];
+  const [port, veth] = [linkDevicePrefixes.port, vethPrefixOf(world)];
   return {
     vpc,
-    devices: { port: `${port}${number}`, cable: `${cable}${number}` },
-    cable: cableOf(number),
+    devices: { port: `${port}${number}`, veth: `${veth}${number}` },
+    veth: vethOf(number),
     mtu: Math.min(
       ...subnetsInForce(world, vpc).map((name) => world.derive(subnetNetwork, name)?.mtu ?? fallbackMtu),
       world.get('NodeNetwork', node)?.tunnelMtu ?? fallbackMtu,
@@ -318,7 +318,7 @@ function servicesOf(world: World<AgentInputs>, vpc: string): readonly string[] {
       return service !== undefined && isForwarded(service);
     })
     .sort(compare);
-  if (!world.derive(hasNodePorts, vpc)) return keys;
+  if (!world.derive(isAttachedToNodes, vpc)) return keys;
   const foreign = keys.filter((key) => {
     const homes = world.derive(endpointsOfService, key).map(({ address }) => attachedVpcOf(world, address));
     return homes.length > 0 && homes.every((home) => home !== undefined && home !== vpc);

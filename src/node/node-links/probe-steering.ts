@@ -21,19 +21,19 @@ export function probesKernel(
   if (links.length === 0) return new Map();
   const kubelet = world.get('Kubelet', local);
   const paths = [
-    ...links.map(({ cable, probes }) => ({ cable, probes: probes.filter(({ isRemote }) => !isRemote) })),
+    ...links.map(({ veth, probes }) => ({ veth, probes: probes.filter(({ isRemote }) => !isRemote) })),
     ...world.derive(serviceLinks, node),
   ];
   return kubelet && new Map(kubelet.group ? [['table', [probesTableOf(paths, kubelet.group)]]] : []);
 }
 
 /** The table for the probes of these links. */
-function probesTableOf(links: readonly Pick<NodeLink, 'cable' | 'probes'>[], group: KubeletGroup): Table {
+function probesTableOf(links: readonly Pick<NodeLink, 'veth' | 'probes'>[], group: KubeletGroup): Table {
   const steered = bothFamilies.flatMap((family) => {
-    const elements = links.flatMap(({ cable, probes }) =>
+    const elements = links.flatMap(({ veth, probes }) =>
       probes
         .filter(({ address }) => familyOf(address) === family)
-        .map(({ address, port, standIn }) => `${address} . ${port} : ${cable.link[family]} . ${standIn}`),
+        .map(({ address, port, standIn }) => `${address} . ${port} : ${veth.link[family]} . ${standIn}`),
     );
     const ip = ipOf(family);
     const kubelet = `socket cgroupv2 level ${group.level} "${group.path}"`;
@@ -58,10 +58,10 @@ export function fallbackKernel(world: World<AgentInputs>, node: string): readonl
 }
 
 /** The last default route, into this link. */
-export function fallbackObjects({ cable, devices }: NodeLink): readonly KernelObject[] {
+export function fallbackObjects({ veth, devices }: NodeLink): readonly KernelObject[] {
   const table = ourRoutingTables.fallback;
   return bothFamilies.flatMap((family) => [
-    route({ to: family === 'ipv4' ? '0.0.0.0/0' : '::/0', via: cable.link[family], device: devices.cable, table }),
+    route({ to: family === 'ipv4' ? '0.0.0.0/0' : '::/0', via: veth.link[family], device: devices.veth, table }),
     // After the main table (32766) and the default one (32767).
     { kind: 'Rule', family, priority: 32_800, table },
   ]);

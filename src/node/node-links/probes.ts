@@ -10,7 +10,7 @@ import { isRunning } from '../../model/kubernetes/kubernetes.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { apiServerAddresses } from '../../topology/host/host-networks.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import type { Assignment } from '../pods/pod-assignment.ts';
 
@@ -136,7 +136,7 @@ const probedPod: Derivation<Inputs, ProbedPod | undefined, [node: string, pod: s
     const ip = ipKey === undefined ? undefined : world.get('IP', ipKey);
     const vpc = ip && world.get('Subnet', ip.spec.subnet)?.spec.vpc;
     if (!ip || vpc === undefined) return undefined;
-    const isLinked = !world.derive(hasNodePorts, vpc);
+    const isLinked = !world.derive(isAttachedToNodes, vpc);
     return {
       key,
       vpc,

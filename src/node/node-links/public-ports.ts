@@ -1,7 +1,7 @@
 /** The part of the links' guard that admits tenants to the external addresses of Services. One transaction opens a port and sets its SNAT. */
 
-import { unmark } from '../../kernel/hidden-mark.ts';
 import { ipOf } from '../../kernel/nft.ts';
+import { unmark } from '../../kernel/snat-mark.ts';
 import type { NamedChain, NamedSet, TableContent } from '../../kernel/table-content.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { type Family, familyOf } from '../../net/address.ts';
@@ -42,7 +42,7 @@ export function publicPortParts(ports: readonly PublicPort[], sources: readonly 
     if (forwarding !== 'tenantSnat') rules.input.push(`${match} return`);
     else
       for (const { devices, address } of sources.filter((each) => familyOf(each.address) === family)) {
-        const fromLink = `oifname ${devices} ${ip} saddr ${internalRanges.nodeCables[family]} ${match}`;
+        const fromLink = `oifname ${devices} ${ip} saddr ${internalRanges.nodeVeths[family]} ${match}`;
         rules.forward.push(`${fromLink} return`);
         rules.snat.push(`meta iif != 0 ${fromLink} ${unmark} snat ${ip} to ${address} fully-random`);
       }

@@ -18,7 +18,7 @@ export type PodRef = {
   readonly uid: string | undefined;
 };
 
-/** One address of the pod's interface with its way out. */
+/** One address of the pod's interface with its gateway. */
 export type LinkAddress = {
   /** Address with the subnet's prefix length, `10.1.0.5/24`. */
   readonly cidr: string;
@@ -122,7 +122,7 @@ export type Assigned = {
   readonly device?: PodDevice;
 };
 
-/** What a sandbox gets: everything, a refusal that only a user can cure, or a sentence about what is missing. */
+/** What a sandbox gets: everything, a refusal that only a user can fix, or a sentence about what is missing. */
 export type Assignment =
   | Assigned
   | { readonly state: 'refused'; readonly text: string }

@@ -9,8 +9,8 @@ import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import { linkLocalOf, macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { type Entry, entriesInForce } from '../../topology/bgp/announcements.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
-import { type AgentInputs, type GatewayPlace, local } from '../facts.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
+import { type AgentInputs, type GatewayOnNodes, local } from '../facts.ts';
 import { cutBy, hostNetworks } from '../host/host-networks.ts';
 import { hostPrefix, routedDevices, routedUplinks } from './uplinks.ts';
 
@@ -58,7 +58,7 @@ export const gatewayProbes: Derivation<AgentInputs, readonly GatewayProbe[] | un
 };
 
 /** Until the Gateway has had its time, its status counts. So an agent that starts withdraws nothing. */
-const isActive = (world: World<AgentInputs>, node: string, { name, nodes, activeNode }: GatewayPlace): boolean =>
+const isActive = (world: World<AgentInputs>, node: string, { name, nodes, activeNode }: GatewayOnNodes): boolean =>
   nodes.includes(node) && (world.get('ActiveGateway', name)?.isHere ?? activeNode === node);
 
 /** A prefix that is behind a Gateway on this node. */
@@ -82,7 +82,7 @@ export const routedPrefixes: Derivation<AgentInputs, readonly RoutedPrefix[] | u
   },
 };
 
-function prefixesOf(world: World<AgentInputs>, node: string, place: GatewayPlace, device: string) {
+function prefixesOf(world: World<AgentInputs>, node: string, place: GatewayOnNodes, device: string) {
   const isHere = isActive(world, node, place);
   const behind = (prefix: string): readonly RoutedPrefix[] => {
     const via = place.addresses.find((each) => familyOf(each) === parseCidr(prefix)?.family);
@@ -106,7 +106,9 @@ function prefixesOf(world: World<AgentInputs>, node: string, place: GatewayPlace
             .flatMap((network) => behind(formatCidr(network)))
             .map(
               (each): RoutedPrefix =>
-                world.derive(hasNodePorts, place.vpc) ? { prefix: each.prefix, subnet, device } : { ...each, subnet },
+                world.derive(isAttachedToNodes, place.vpc)
+                  ? { prefix: each.prefix, subnet, device }
+                  : { ...each, subnet },
             ),
     );
   return [...place.addresses.map(hostPrefix).flatMap(behind), ...others, ...subnets];

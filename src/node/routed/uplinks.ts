@@ -19,7 +19,7 @@ import { routedLinks, uplinksOfNode } from '../../topology/uplinks/provider-netw
 import { type AgentInputs, local } from '../facts.ts';
 import { withNeededForwarding } from '../host/forwarding.ts';
 import { cutBy, foreignPodRanges, hostNetworks } from '../host/host-networks.ts';
-import { cablesOf, routedDeviceOf } from '../host/link-names.ts';
+import { routedDeviceOf, vethsOf } from '../host/link-names.ts';
 import { hybridEnd } from '../hybrid/device.ts';
 import { nodeAttachments } from '../join-network/node-attachments.ts';
 
@@ -66,16 +66,16 @@ export const routedUplinks: Derivation<AgentInputs, readonly RoutedUplink[]> = {
 /** A node that took the address of its own router would cut itself off. */
 function harmOf(world: World<AgentInputs>, node: string, subnet: string, addresses: readonly string[]) {
   const [used] = addresses.flatMap((each) => cutBy(hostPrefix(each), world.derive(hostNetworks, node)) ?? []);
-  const cure = 'Use a Subnet with another range, or leave the node out of spec.uplinks.';
-  if (used) return `Subnet ${subnet} overlaps ${used.cidr}, ${describeHostNetwork(used, node)}. ${cure}`;
+  const fix = 'Use a Subnet with another range, or leave the node out of spec.uplinks.';
+  if (used) return `Subnet ${subnet} overlaps ${used.cidr}, ${describeHostNetwork(used, node)}. ${fix}`;
   if (addresses.some((each) => isInRanges(foreignPodRanges(world), each)))
-    return `Subnet ${subnet} overlaps podCidrs of the NetworkConfig. ${cure}`;
+    return `Subnet ${subnet} overlaps podCidrs of the NetworkConfig. ${fix}`;
   const attachment = world
     .derive(nodeAttachments, node)
     ?.find(({ routes }) =>
       routes.some(({ destination }) => addresses.some((each) => isWithin(hostPrefix(each), destination))),
     );
-  return attachment && `Subnet ${subnet} overlaps a range of Vpc ${attachment.vpc}. ${cure}`;
+  return attachment && `Subnet ${subnet} overlaps a range of Vpc ${attachment.vpc}. ${fix}`;
 }
 
 /** The node's ends of its routed uplinks. */
@@ -118,7 +118,7 @@ function inwardAddresses(world: World<AgentInputs>, node: string): readonly stri
   const hybrid = world.derive(hybridEnd, node)?.cidr;
   return [
     ...[...routers, ...joins, wireGuardAddress].map(hostPrefix),
-    ...Object.values(internalRanges.nodeCables),
+    ...Object.values(internalRanges.nodeVeths),
     innerRange,
     ...(hybrid === undefined ? [] : [hybrid]),
   ];
@@ -158,7 +158,7 @@ function guardOf(world: World<AgentInputs>, device: string, closed: readonly str
       `${from} ct state { established, related } accept`,
       `${from} ct status dnat accept`,
       `${from} oifname "ovn*" drop`,
-      `${from} oifname ${cablesOf(world)} drop`,
+      `${from} oifname ${vethsOf(world)} drop`,
       ...foreignPodRanges(world).map((range) => `${from} ${ipOf(range.family)} daddr ${formatCidr(range)} drop`),
     ]),
     // The node has these addresses only as a router. No firewall of the fabric would see connections to its servers there.

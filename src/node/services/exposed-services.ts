@@ -17,14 +17,22 @@ import { divertedClients, keepsClientAddresses } from '../../topology/egress-tab
 import { fitnessOf, rankOf } from '../../topology/health/fitness.ts';
 import { configOf } from '../../topology/join-network/join-network.ts';
 import { exposesOn, exposingNodes, serviceLinkRanges } from '../../topology/node-links/service-links.ts';
-import { ownAddressOf } from '../../topology/services/node-doors.ts';
+import { ownAddressOf } from '../../topology/services/node-entry-points.ts';
 import { isOnGateway } from '../../topology/services/on-gateway.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
 import { currentRelays, throughRelays } from '../../topology/services/relay-ports.ts';
 import { nearest, type ServiceRoute } from '../../topology/services/services.ts';
 import { tenantRangesIn } from '../../topology/services/tenant-sources.ts';
+import {
+  affinityOf,
+  canonical,
+  type Forward,
+  type ForwardAction,
+  orDropped,
+  targets,
+  withSourceNat,
+} from './forward-actions.ts';
 import { asExposed } from './relayed-routes.ts';
-import { affinityOf, canonical, type Forward, hidden, orDropped, targets, type Way } from './ways.ts';
 
 /** The ranges that mean something else inside a Vpc. A client from one of them gets SNAT, or it would pass as a pod and get no answer. */
 const rangesInside: Derivation<Inputs, readonly Cidr[], [vpc: string]> = {
@@ -79,7 +87,7 @@ function toServingNodes(
   vpc: string,
   service: ServiceFacts,
   route: ServiceRoute,
-): Way {
+): ForwardAction {
   const { family, nodePort: port, local } = route;
   if (port === undefined) return 'drop';
   const serving = (exposingNodes(world, vpc) ?? []).flatMap((name) => {
@@ -89,7 +97,7 @@ function toServingNodes(
   });
   const best = Math.min(...serving.map(({ rank }) => rank));
   const chosen = serving.filter(({ rank }) => rank === best).sort((a, b) => compare(a.order, b.order));
-  return orDropped(hidden(targets(chosen.slice(0, SERVING_TARGETS)), affinityOf(service, route)));
+  return orDropped(withSourceNat(targets(chosen.slice(0, SERVING_TARGETS)), affinityOf(service, route)));
 }
 
 function waysOf(
@@ -107,14 +115,14 @@ function waysOf(
   const relays = world.derive(currentRelays, vpc, 'exposedServices');
   const onThisNode = { ...asExposed(service, route), local: route.local.filter((backend) => backend.node === node) };
   const { cluster, local } = throughRelays(relays, key, onThisNode, serviceLink);
-  const inside = orDropped(hidden(targets(nearest(world, node, cluster)), affine));
+  const inside = orDropped(withSourceNat(targets(nearest(world, node, cluster)), affine));
   if (!service.externalLocal) return { inside, outside: inside };
   if (!onThisNode.local.every((backend) => keepsClientAddresses(world, node, key, backend)))
-    return { inside, outside: orDropped(hidden(targets(local), affine)) };
+    return { inside, outside: orDropped(withSourceNat(targets(local), affine)) };
   const diverted = onThisNode.local.flatMap(({ address }) => divertedClients(spec, address));
   const sources = outermost([...world.derive(rangesInside, vpc), ...diverted])
     .filter(({ family }) => family === route.family)
     .map(formatCidr);
   const to = targets(throughRelays(relays, key, onThisNode, link).local);
-  return { inside, outside: orDropped({ to, affine, hidden: false, withSnat: { sources, to: targets(local) } }) };
+  return { inside, outside: orDropped({ to, affine, hasSnat: false, withSnat: { sources, to: targets(local) } }) };
 }

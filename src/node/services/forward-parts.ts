@@ -1,12 +1,12 @@
 /**
- * What one forwarded port adds to the table of Services. A map of doors leads to a chain that chooses the target. Ports with equally many
+ * What one forwarded port adds to the table of Services. A map of entry points leads to a chain that chooses the target. Ports with equally many
  * targets share that chain, and their targets are elements of the maps `…-target-0`, `…-target-1` and so on.
  *
  * No map has `numgen` or `jhash` in its key. Such a map crashes nft 0.9.8 on the node, and nft 1.0.6 can't add a rule that refers to one.
  */
 
-import { isMarked, mark } from '../../kernel/hidden-mark.ts';
 import { ipOf } from '../../kernel/nft.ts';
+import { isMarked, mark } from '../../kernel/snat-mark.ts';
 import type { NamedChain, NamedSet, SetElement } from '../../kernel/table-content.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import type { Family } from '../../net/address.ts';
@@ -14,14 +14,14 @@ import { hostPort } from '../../net/text.ts';
 import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import { isPlacedByHash } from '../../topology/services/affinity.ts';
+import type { Affinity, Forward, ForwardAction, Target } from './forward-actions.ts';
 import { localhost } from './host-ports.ts';
-import type { Affinity, Forward, Target, Way } from './ways.ts';
 
-/** Whose connections a map of doors is for. `all` has the ports that treat `inside` and `outside` alike. */
+/** Whose connections a map of entry points is for. `all` has the ports that treat `inside` and `outside` alike. */
 export type Side = 'inside' | 'pods' | 'links' | 'outside' | 'all';
 
-/** How doors are looked up: by address and port, or by the port alone at the node's own addresses. */
-export interface DoorKind {
+/** How entry points are looked up: by address and port, or by the port alone at the node's own addresses. */
+export interface EntryPointKind {
   readonly family: Family;
   readonly hasAddress: boolean;
 }
@@ -36,26 +36,28 @@ export interface Parts {
 /** A port with more targets gets a chain of its own, so that the number of maps stays small. */
 const MAX_SHARED_TARGETS = 16;
 
-/** The name of a map or set whose keys are doors. */
-export const doorsName = (purpose: Side | 'refused' | 'guarded', { family, hasAddress }: DoorKind): string =>
-  `${purpose}-${family}-${hasAddress ? 'addresses' : 'ports'}`;
+/** The name of a map or set whose keys are entry points. */
+export const entryPointsName = (
+  purpose: Side | 'refused' | 'guarded',
+  { family, hasAddress }: EntryPointKind,
+): string => `${purpose}-${family}-${hasAddress ? 'addresses' : 'ports'}`;
 
 /** The set of the node ports with `leadsToHosts`. */
 export const portsToHosts = 'ports-to-hosts';
 
 /** The type of its keys. */
-export const doorType = ({ family, hasAddress }: DoorKind): string =>
+export const entryPointType = ({ family, hasAddress }: EntryPointKind): string =>
   `${hasAddress ? `${family}_addr . ` : ''}inet_proto . inet_service`;
 
 /** The expression that reads such a key from a packet. */
-export const doorOfPacket = ({ family, hasAddress }: DoorKind): string =>
+export const entryPointOfPacket = ({ family, hasAddress }: EntryPointKind): string =>
   `${hasAddress ? `${ipOf(family)} daddr . ` : ''}meta l4proto . th dport`;
 
 /** With a name, nft reads /etc/protocols for each element. */
 const protocolNumbers = { TCP: 6, UDP: 17, SCTP: 132 } as const;
 
-/** The key of a door. */
-export const doorKey = ({ protocol, address, port }: Pick<Forward, 'protocol' | 'address' | 'port'>): string =>
+/** The key of an entry point. */
+export const entryPointKey = ({ protocol, address, port }: Pick<Forward, 'protocol' | 'address' | 'port'>): string =>
   `${address === undefined ? '' : `${address} . `}${protocolNumbers[protocol]} . ${port}`;
 
 const known = new WeakMap<Forward, Parts>();
@@ -66,49 +68,49 @@ export function partsOf(forward: Forward): Parts {
   if (remembered) return remembered;
   const parts: Parts = { sets: [], chains: [], elements: [] };
   const { inside, pods, outside } = forward;
-  if (equal(inside, outside)) addWay(parts, forward, 'all', inside);
+  if (equal(inside, outside)) addAction(parts, forward, 'all', inside);
   else {
-    addWay(parts, forward, 'inside', inside);
-    addWay(parts, forward, 'outside', outside);
+    addAction(parts, forward, 'inside', inside);
+    addAction(parts, forward, 'outside', outside);
   }
-  addWay(parts, forward, 'pods', pods);
-  if (forward.tenants === 'ownNode') addWay(parts, forward, 'links', outside);
+  addAction(parts, forward, 'pods', pods);
+  if (forward.tenants === 'ownNode') addAction(parts, forward, 'links', outside);
   if (inside === 'reject') {
-    const set = doorsName('refused', kindOf(forward));
-    parts.sets.push([set, { declaration: `type ${doorType(kindOf(forward))};` }]);
-    parts.elements.push({ set, key: doorKey(forward) });
+    const set = entryPointsName('refused', kindOf(forward));
+    parts.sets.push([set, { declaration: `type ${entryPointType(kindOf(forward))};` }]);
+    parts.elements.push({ set, key: entryPointKey(forward) });
   }
   if (forward.leadsToHosts && (forward.address ?? localhost) === localhost) {
     const { protocol, port } = forward;
     parts.sets.push([portsToHosts, { declaration: 'type inet_proto . inet_service;' }]);
-    parts.elements.push({ set: portsToHosts, key: doorKey({ protocol, port }) });
+    parts.elements.push({ set: portsToHosts, key: entryPointKey({ protocol, port }) });
   }
   known.set(forward, parts);
   return parts;
 }
 
-const kindOf = ({ family, address }: Forward): DoorKind => ({ family, hasAddress: address !== undefined });
+const kindOf = ({ family, address }: Forward): EntryPointKind => ({ family, hasAddress: address !== undefined });
 
-type Choice = Exclude<Way, string>;
+type Choice = Exclude<ForwardAction, string>;
 
-function addWay(parts: Parts, forward: Forward, side: Side, way: Way | undefined): void {
-  if (way === undefined || way === 'reject') return;
-  const set = doorsName(side, kindOf(forward));
-  const value = way === 'drop' ? way : `goto ${addChoice(parts, forward, set, way)}`;
-  parts.sets.push([set, { declaration: `type ${doorType(kindOf(forward))} : verdict;` }]);
-  parts.elements.push({ set, key: doorKey(forward), value });
+function addAction(parts: Parts, forward: Forward, side: Side, action: ForwardAction | undefined): void {
+  if (action === undefined || action === 'reject') return;
+  const set = entryPointsName(side, kindOf(forward));
+  const value = action === 'drop' ? action : `goto ${addChoice(parts, forward, set, action)}`;
+  parts.sets.push([set, { declaration: `type ${entryPointType(kindOf(forward))} : verdict;` }]);
+  parts.elements.push({ set, key: entryPointKey(forward), value });
 }
 
 /** Adds the chain that chooses a target, and returns its name. */
-function addChoice(parts: Parts, forward: Forward, doors: string, choice: Choice): string {
-  const { to, affine, hidden, withSnat } = choice;
+function addChoice(parts: Parts, forward: Forward, entryPoints: string, choice: Choice): string {
+  const { to, affine, hasSnat, withSnat } = choice;
   if (affine || withSnat || to.length > MAX_SHARED_TARGETS) return addOwnChain(parts, forward, choice);
-  const hiding = hidden ? [mark] : [];
-  const name = `${doors}-${hidden ? 'hidden' : 'kept'}-${to.length}`;
+  const snatRules = hasSnat ? [mark] : [];
+  const name = `${entryPoints}-${hasSnat ? 'hidden' : 'kept'}-${to.length}`;
   const { sets, chain } = getOrCreate(sharedChoices, name, () =>
-    sharedChoice(name, doors, kindOf(forward), to.length, hiding),
+    sharedChoice(name, entryPoints, kindOf(forward), to.length, snatRules),
   );
-  const key = doorKey(forward);
+  const key = entryPointKey(forward);
   parts.sets.push(...sets);
   parts.chains.push(chain);
   parts.elements.push(
@@ -118,10 +120,10 @@ function addChoice(parts: Parts, forward: Forward, doors: string, choice: Choice
 }
 
 /** Adds a chain that has its targets in its rules, and returns its name. */
-function addOwnChain(parts: Parts, forward: Forward, { to, affine, hidden, withSnat }: Choice): string {
-  const rules = hidden ? [mark] : [];
+function addOwnChain(parts: Parts, forward: Forward, { to, affine, hasSnat, withSnat }: Choice): string {
+  const rules = hasSnat ? [mark] : [];
   if (withSnat) {
-    const other = addOwnChain(parts, forward, { to: withSnat.to, affine, hidden: true });
+    const other = addOwnChain(parts, forward, { to: withSnat.to, affine, hasSnat: true });
     rules.push(
       `${isMarked} goto ${other}`,
       `${ipOf(forward.family)} saddr { ${withSnat.sources.join(', ')} } goto ${other}`,
@@ -148,15 +150,18 @@ const sharedChoices = new Map<string, SharedChoice>();
 
 function sharedChoice(
   name: string,
-  doors: string,
-  kind: DoorKind,
+  entryPoints: string,
+  kind: EntryPointKind,
   count: number,
-  hiding: readonly string[],
+  snatRules: readonly string[],
 ): SharedChoice {
-  const declaration = `type ${doorType(kind)} : ${kind.family}_addr . inet_service;`;
-  const sets = Array.from({ length: count }, (_, index) => [`${doors}-target-${index}`, { declaration }] as const);
-  const translations = sets.map(([set]) => `dnat ${ipOf(kind.family)} to ${doorOfPacket(kind)} map @${set}`);
-  return { sets, chain: [name, { rules: [...hiding, ...atRandom(translations)] }] };
+  const declaration = `type ${entryPointType(kind)} : ${kind.family}_addr . inet_service;`;
+  const sets = Array.from(
+    { length: count },
+    (_, index) => [`${entryPoints}-target-${index}`, { declaration }] as const,
+  );
+  const translations = sets.map(([set]) => `dnat ${ipOf(kind.family)} to ${entryPointOfPacket(kind)} map @${set}`);
+  return { sets, chain: [name, { rules: [...snatRules, ...atRandom(translations)] }] };
 }
 
 const translation = ({ family, protocol }: Forward, { address, port }: Target): string =>

@@ -6,7 +6,7 @@ import type { PodFacts } from '../../model/kubernetes/kubernetes.ts';
 import { type Family, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { nodeAttachments } from '../join-network/node-attachments.ts';
-import { type Forward, hidden, kept } from './ways.ts';
+import { type Forward, kept, withSourceNat } from './forward-actions.ts';
 
 /** The ports of a node that lead to one of its own pods (`namespace/name`), in a Vpc that it is attached to. */
 export const hostPorts: Derivation<Inputs, readonly Forward[], [node: string, pod: string]> = {
@@ -20,11 +20,11 @@ export const hostPorts: Derivation<Inputs, readonly Forward[], [node: string, po
       const family = familyOf(address)!;
       return ports.flatMap(({ protocol, port, hostPort = 0, hostIP }) => {
         const to = [{ address, port }];
-        const inside = hidden(to, false);
+        const inside = withSourceNat(to, false);
         const outside = kept(world, to, false);
-        const door = { family, protocol, port: hostPort };
-        return doorsOf(family, hostIP).map((at) => ({
-          ...door,
+        const entryPoint = { family, protocol, port: hostPort };
+        return entryPointsOf(family, hostIP).map((at) => ({
+          ...entryPoint,
           ...(at === undefined ? {} : { address: at }),
           inside,
           // Packets to loopback addresses never come from outside: the kernel drops them.
@@ -36,7 +36,7 @@ export const hostPorts: Derivation<Inputs, readonly Forward[], [node: string, po
 };
 
 /** On which addresses a container's port is found; `undefined` stands for those of the node. */
-function doorsOf(family: Family, hostIP: string | undefined): readonly (string | undefined)[] {
+function entryPointsOf(family: Family, hostIP: string | undefined): readonly (string | undefined)[] {
   const address = hostIP === undefined ? undefined : parseAddress(hostIP);
   const all = hostIP === undefined || (address?.value === 0n && address.family === family);
   if (all) return [undefined];

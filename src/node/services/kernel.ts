@@ -3,9 +3,9 @@
  * number, and a change of one port leaves the others alone.
  */
 
-import { isMarked, mark, unmark } from '../../kernel/hidden-mark.ts';
-import { cables, ipOf, quoted, set } from '../../kernel/nft.ts';
+import { ipOf, quoted, set, veths } from '../../kernel/nft.ts';
 import { type KernelObject, sysctl, type Table, table } from '../../kernel/objects.ts';
+import { isMarked, mark, unmark } from '../../kernel/snat-mark.ts';
 import type { NamedChain, NamedSet } from '../../kernel/table-content.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import { bothFamilies, type Family, familyOf } from '../../net/address.ts';
@@ -13,11 +13,11 @@ import type { World } from '../../store/store.ts';
 import type { AgentInputs } from '../facts.ts';
 import { tunnelAddressOf } from '../host/chassis.ts';
 import {
-  type DoorKind,
-  doorKey,
-  doorOfPacket,
-  doorsName,
-  doorType,
+  type EntryPointKind,
+  entryPointKey,
+  entryPointOfPacket,
+  entryPointsName,
+  entryPointType,
   type Parts,
   partsOf,
   portsToHosts,
@@ -30,8 +30,8 @@ import { addressesWithoutFib, withoutFib } from './without-fib.ts';
 /** Name of the table. */
 export const servicesTable = 'subnetes-services';
 
-/** A door that names its address comes before a port of all the node's addresses. */
-const doorKinds: readonly DoorKind[] = [true, false].flatMap((hasAddress) =>
+/** An entry point that names its address comes before a port of all the node's addresses. */
+const entryPointKinds: readonly EntryPointKind[] = [true, false].flatMap((hasAddress) =>
   bothFamilies.map((family) => ({ family, hasAddress })),
 );
 
@@ -81,10 +81,10 @@ const nodeParts = (nodes: readonly string[]): Parts => ({
 
 /** Clients that never keep their address are marked before the look-up, and lose the mark when nothing was found. What is found ends the chain. */
 function translatingChains({ interfaces }: NodeServices, sets: Sets): Chains {
-  const lookUps = (sides: readonly Side[], kinds = doorKinds, match = matchOf): readonly string[] =>
+  const lookUps = (sides: readonly Side[], kinds = entryPointKinds, match = matchOf): readonly string[] =>
     kinds.flatMap((kind) =>
       sides
-        .map((side) => doorsName(side, kind))
+        .map((side) => entryPointsName(side, kind))
         .filter((name) => sets.has(name))
         .map((name) => `${match(kind)} vmap @${name}`),
     );
@@ -93,7 +93,7 @@ function translatingChains({ interfaces }: NodeServices, sets: Sets): Chains {
   const onLoopback = lookUps(
     ['inside', 'all'],
     [{ family: 'ipv4', hasAddress: false }],
-    (kind) => `oifname "lo" ip daddr ${localhost} ${doorOfPacket(kind)}`,
+    (kind) => `oifname "lo" ip daddr ${localhost} ${entryPointOfPacket(kind)}`,
   );
   const fromPods = interfaces.length === 0 ? [] : [`iifname ${quoted(interfaces)} goto pods`];
   return {
@@ -103,8 +103,8 @@ function translatingChains({ interfaces }: NodeServices, sets: Sets): Chains {
     prerouting: {
       hook: 'type nat hook prerouting priority -100; policy accept;',
       rules: [
-        ...lookUps(['links']).map((rule) => `iifname ${cables} ${rule}`),
-        `iifname ${cables} goto inside`,
+        ...lookUps(['links']).map((rule) => `iifname ${veths} ${rule}`),
+        `iifname ${veths} goto inside`,
         ...fromPods,
         'goto outside',
       ],
@@ -142,10 +142,10 @@ function loopbackChains({ own, nodes }: NodeServices, sets: Sets): Chains {
   };
 }
 
-function matchOf(kind: DoorKind): string {
-  if (kind.hasAddress) return doorOfPacket(kind);
+function matchOf(kind: EntryPointKind): string {
+  if (kind.hasAddress) return entryPointOfPacket(kind);
   const loopback = kind.family === 'ipv4' ? '127.0.0.0/8' : '::1';
-  return `${ipOf(kind.family)} daddr != ${loopback} fib daddr type local ${doorOfPacket(kind)}`;
+  return `${ipOf(kind.family)} daddr != ${loopback} fib daddr type local ${entryPointOfPacket(kind)}`;
 }
 
 /**
@@ -173,13 +173,13 @@ function tunnelMtuChain({ forwards }: NodeServices, family: Family | undefined):
 function guardParts(guard: SourceGuard): Parts {
   const { family, sources } = guard;
   const kind = { family, hasAddress: true };
-  const doors = doorsName('guarded', kind);
+  const entryPoints = entryPointsName('guarded', kind);
   const rule = sources.length === 0 ? 'drop' : `${ipOf(family)} saddr != ${set(sources)} drop`;
   const name = `sources-${nameHash(rule)}`;
   return {
-    sets: [[doors, { declaration: `type ${doorType(kind)} : verdict;` }]],
+    sets: [[entryPoints, { declaration: `type ${entryPointType(kind)} : verdict;` }]],
     chains: [[name, { rules: [rule] }]],
-    elements: [{ set: doors, key: doorKey(guard), value: `jump ${name}` }],
+    elements: [{ set: entryPoints, key: entryPointKey(guard), value: `jump ${name}` }],
   };
 }
 
@@ -189,17 +189,17 @@ function guardChain({ interfaces }: NodeServices, sets: Sets): Chains {
   const rules = [
     // Ports on the node's loopback need route_localnet on these interfaces, which lets others in: not here.
     ...(hasVpcs ? ['daddr', 'saddr'] : []).map((end) => `iifname ${quoted(interfaces)} ip ${end} 127.0.0.0/8 drop`),
-    ...doorKinds
-      .filter((kind) => sets.has(doorsName('guarded', kind)))
-      .map((kind) => `${outside}${doorOfPacket(kind)} vmap @${doorsName('guarded', kind)}`),
+    ...entryPointKinds
+      .filter((kind) => sets.has(entryPointsName('guarded', kind)))
+      .map((kind) => `${outside}${entryPointOfPacket(kind)} vmap @${entryPointsName('guarded', kind)}`),
   ];
   return { guard: { hook: 'type filter hook prerouting priority raw; policy accept;', rules } };
 }
 
 function refusingChains(sets: Sets): Chains {
-  const rules = doorKinds
-    .filter((kind) => sets.has(doorsName('refused', kind)))
-    .map((kind) => `${matchOf(kind)} @${doorsName('refused', kind)} reject`);
+  const rules = entryPointKinds
+    .filter((kind) => sets.has(entryPointsName('refused', kind)))
+    .map((kind) => `${matchOf(kind)} @${entryPointsName('refused', kind)} reject`);
   if (rules.length === 0) return {};
   const at = (hook: string): NamedChain => ({
     hook: `type filter hook ${hook} priority -5; policy accept;`,

@@ -13,12 +13,12 @@ import type { Derivation, World } from '../../store/store.ts';
 import { isForwarded } from '../../topology/services/services.ts';
 import type { AgentInputs } from '../facts.ts';
 import { nodeAttachments } from '../join-network/node-attachments.ts';
+import type { Forward, SourceGuard } from './forward-actions.ts';
 import { hostPorts } from './host-ports.ts';
 import { addressesOfNodes, type HealthCheck, serviceOnNode } from './service-on-node.ts';
-import type { Forward, SourceGuard } from './ways.ts';
 
+export type { Forward, ForwardAction, SourceGuard, Target } from './forward-actions.ts';
 export type { HealthCheck } from './service-on-node.ts';
-export type { Forward, SourceGuard, Target, Way } from './ways.ts';
 
 import { servesTenants } from '../../topology/services/tenant-sources.ts';
 import type { PublicPort } from '../node-links/public-ports.ts';

@@ -10,7 +10,7 @@ import { byService, entriesOf } from '../../model/service-shards.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { exposesServices } from '../../topology/egress/egress.ts';
-import { hasNodePorts, joinCidrsOf } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes, joinCidrsOf } from '../../topology/join-network/join-network.ts';
 import { endpointsOfService } from '../../topology/services/services.ts';
 import { tenantRangesIn } from '../../topology/services/tenant-sources.ts';
 import { type AgentInputs, local } from '../facts.ts';
@@ -58,7 +58,7 @@ const portOfNode: Derivation<
       const link = world.derive(nodeLinks, node).find((each) => each.vpc === vpc);
       return { device: link?.devices.port, name: linkPortName(vpc) };
     }
-    if (!world.derive(hasNodePorts, vpc) || !world.derive(mayAvoidNodes, vpc)) return undefined;
+    if (!world.derive(isAttachedToNodes, vpc) || !world.derive(mayAvoidNodes, vpc)) return undefined;
     const attachment = world.get('NodeNetwork', node)?.attachments.find((each) => each.vpc === vpc);
     return { device: attachment?.interface, name: nodePortName(vpc, node) };
   },

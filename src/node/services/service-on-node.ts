@@ -12,7 +12,7 @@ import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { routedClaims } from '../../topology/claims/held.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
 import { isLabelled } from '../../topology/services/balanced-by-ovn.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { exposingVpc, isOffered, nodesServing } from '../../topology/services/offers-in-status.ts';
@@ -38,13 +38,13 @@ import {
   affinityOf,
   canonical,
   type Forward,
-  hidden,
+  type ForwardAction,
   kept,
   orDropped,
   type SourceGuard,
   targets,
-  type Way,
-} from './ways.ts';
+  withSourceNat,
+} from './forward-actions.ts';
 
 /** What a load balancer in front of the nodes asks for (`healthCheckNodePort`). */
 export interface HealthCheck {
@@ -120,14 +120,14 @@ function forwardsOf(
       service.ingressIPs.includes(address) ||
       (concernsNodes(world, service, cluster) && isClearedForNodes(world, service, address, route)),
   );
-  const doors: readonly Door[] = [
+  const entryPoints: readonly EntryPoint[] = [
     ...external.map((address) => ({ ...common, address, port })),
     ...(nodePort === undefined ? [] : [{ ...common, port: nodePort }]),
   ];
   if (cluster.length === 0) {
     const refused = { inside: 'reject', outside: 'reject' } as const;
     const own = isLeftToOvn(world, node, service, clusterIP) ? [] : [{ ...common, address: clusterIP, port }];
-    return [...own, ...doors].map((door) => ({ ...door, ...refused }));
+    return [...own, ...entryPoints].map((entryPoint) => ({ ...entryPoint, ...refused }));
   }
   const exposing = world.derive(exposingVpc, keyOf(service.meta));
   if (exposing !== undefined) return exposedForwards(world, node, exposing, service, route);
@@ -137,9 +137,9 @@ function forwardsOf(
   const within = nearest(world, node, cluster.filter(inReach));
   // The ClusterIP of an offered Service has a route into the service link.
   if (within.length === 0)
-    return doors
+    return entryPoints
       .filter(({ address }) => address === undefined || !onGateway)
-      .map((door) => ({ ...door, inside: 'drop', outside: 'drop' }));
+      .map((entryPoint) => ({ ...entryPoint, inside: 'drop', outside: 'drop' }));
   const near = local.filter(inReach);
   const here = near.filter((backend) => backend.node === node);
   const affine = affinityOf(service, route);
@@ -147,17 +147,18 @@ function forwardsOf(
   const isDns = keyOf(service.meta) === dnsService(world);
   // For an import OVN could choose a pod of another cluster, which does not answer nodes.
   const byOvn = !isDns && importOfService(service) === undefined && isChosenByOvn(world, node, clusterIP, cluster);
-  const anywhere = hidden(targets(within), affine);
+  const anywhere = withSourceNat(targets(within), affine);
   // Behind the node's address OVN sees one client, so with affinity all would get the same endpoint.
-  const inside = byOvn && !affine && !service.internalLocal ? hidden([{ address: clusterIP, port }], false) : anywhere;
-  const itself = service.internalLocal ? orDropped(hidden(targets(here), affine)) : anywhere;
+  const inside =
+    byOvn && !affine && !service.internalLocal ? withSourceNat([{ address: clusterIP, port }], false) : anywhere;
+  const itself = service.internalLocal ? orDropped(withSourceNat(targets(here), affine)) : anywhere;
   const leadsToHosts =
     !byOvn &&
     family === 'ipv4' &&
     within.some(({ address }) => attachedVpcOf(world, address) === undefined || peerAt(world, address));
   const outer: readonly Forward[] = service.externalLocal
-    ? localDoors(world, { node, doors, inside, local: near, affine })
-    : doors.map((door) => ({ ...door, inside, outside: inside }));
+    ? localEntryPoints(world, { node, entryPoints, inside, local: near, affine })
+    : entryPoints.map((entryPoint) => ({ ...entryPoint, inside, outside: inside }));
   const routed = !byOvn && appliesPolicies(world, within) && { outside: itself };
   return [
     ...(byOvn ? [] : [{ ...common, address: clusterIP, port, inside: itself, ...routed }]),
@@ -178,17 +179,17 @@ function isLeftToOvn(world: World<AgentInputs>, node: string, service: ServiceFa
 /** Whether nodes act on the `externalIPs` of a Service. Those of a private Vpc mean something only inside it. */
 function concernsNodes(world: World<Inputs>, service: ServiceFacts, backends: readonly Backend[]): boolean {
   if (backends.length > 0) return backends.some((backend) => isInReach(world, service, backend));
-  return world.derive(servingVpcs, service.meta.namespace).some((vpc) => world.derive(hasNodePorts, vpc));
+  return world.derive(servingVpcs, service.meta.namespace).some((vpc) => world.derive(isAttachedToNodes, vpc));
 }
 
-type Door = Omit<Forward, 'inside' | 'pods' | 'outside'>;
+type EntryPoint = Omit<Forward, 'inside' | 'pods' | 'outside'>;
 
 /** The input of {@link localDoors}. */
-interface LocalDoors {
+interface LocalEntryPoints {
   readonly node: string;
-  readonly doors: readonly Door[];
+  readonly entryPoints: readonly EntryPoint[];
   /** The way to any endpoint, behind the node's address. */
-  readonly inside: Exclude<Way, string>;
+  readonly inside: Exclude<ForwardAction, string>;
   readonly local: readonly Backend[];
   readonly affine: Affinity | false;
 }
@@ -198,19 +199,22 @@ interface LocalDoors {
  * own addresses, as with kube-proxy, and at the port of another node an endpoint of that node. The connection goes to the endpoint directly, because pods
  * answer a node by the shortest way. A pod gets endpoints of the node whose address it uses, behind that node's address.
  */
-function localDoors(world: World<Inputs>, { node, doors, inside, local, affine }: LocalDoors): readonly Forward[] {
+function localEntryPoints(
+  world: World<Inputs>,
+  { node, entryPoints, inside, local, affine }: LocalEntryPoints,
+): readonly Forward[] {
   const here = targets(local.filter((backend) => backend.node === node));
   const outside = kept(world, here, affine);
-  const pods = orDropped(hidden(here, affine));
+  const pods = orDropped(withSourceNat(here, affine));
   const others = [...new Set(local.flatMap((backend) => backend.node ?? []))].filter((each) => each !== node);
-  return doors.flatMap((door): readonly Forward[] => {
-    const own = { ...door, inside: { ...inside, hidden: false }, outside };
-    if (door.address !== undefined) return [own];
+  return entryPoints.flatMap((entryPoint): readonly Forward[] => {
+    const own = { ...entryPoint, inside: { ...inside, hasSnat: false }, outside };
+    if (entryPoint.address !== undefined) return [own];
     const ofOthers = others.flatMap((other) =>
-      canonical(world.get('Node', other)?.internalAddresses ?? [], door.family).map((address) => ({
-        ...door,
+      canonical(world.get('Node', other)?.internalAddresses ?? [], entryPoint.family).map((address) => ({
+        ...entryPoint,
         address,
-        inside: { to: targets(local.filter((backend) => backend.node === other)), affine, hidden: false },
+        inside: { to: targets(local.filter((backend) => backend.node === other)), affine, hasSnat: false },
       })),
     );
     return [{ ...own, pods }, ...ofOthers];

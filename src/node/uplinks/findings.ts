@@ -2,7 +2,7 @@
 
 import type { NodeNetworkProviderNetwork } from '../../api/index.ts';
 import { isRoutedDevice } from '../../kernel/marks.ts';
-import type { Card } from '../../kernel/nic.ts';
+import type { Nic } from '../../kernel/nic.ts';
 import { type Role, roleIn, roleRefusal } from '../../model/role.ts';
 import type { Uplink } from '../../topology/uplinks/provider-networks.ts';
 import type { UplinkMemory } from '../facts.ts';
@@ -62,7 +62,7 @@ export function bridgeWith({ interface: device, shared }: Uplink, rows: Surround
 }
 
 /** What else uses a NIC, or the name of the bridge that it needs; `undefined` when it can be taken. */
-export function hindranceOf(uplink: Uplink, seen: Card, surroundings: Surroundings): UplinkFinding | undefined {
+export function hindranceOf(uplink: Uplink, seen: Nic, surroundings: Surroundings): UplinkFinding | undefined {
   const { rows, tunnelAddresses, foreignMappings } = surroundings;
   const { network, interface: device, shared, bridge, takenBy } = uplink;
   const inUse = (message: string): UplinkFinding => ({ state: 'InterfaceInUse', message });

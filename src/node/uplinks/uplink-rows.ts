@@ -1,4 +1,4 @@
-/** What the node's Open vSwitch database shows of bridges and network cards, for the agent's {@link Uplinks}. */
+/** What the node's Open vSwitch database shows of bridges and NICs, for the agent's {@link Uplinks}. */
 
 import type { OvsdbClient, Row } from '../../ovsdb/index.ts';
 import { readStamp } from '../../reconcile/ownership.ts';

@@ -35,7 +35,7 @@ export const limitedPortsOf = (context: Northbound, subnet: string): Uuid =>
   uuidOf(context, 'Port_Group', `SubnetLimits/${subnet}`, 'all');
 
 /** Whose rows they are, and what they are about. */
-export interface LimitPlace {
+export interface LimitSlot {
   readonly owner: Owner;
   /** For an owner with several lists. */
   readonly key?: string;
@@ -47,7 +47,7 @@ export interface LimitPlace {
 }
 
 /** The rows of both directions. */
-export function limitRows(context: Northbound, limits: PortLimits, place: LimitPlace): readonly Row[] {
+export function limitRows(context: Northbound, limits: PortLimits, place: LimitSlot): readonly Row[] {
   const { owner, key, ports, parent, priority = FIRST_PRIORITY } = place;
   return (['Ingress', 'Egress'] as const).flatMap((direction) =>
     limits[direction].map((limit, index) =>

@@ -11,7 +11,7 @@ import { outsideRatePriorities } from '../../net/rate.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import type { Translated } from '../../topology/gateways/floating-addresses.ts';
-import type { GatewayWay } from '../../topology/gateways/gateways.ts';
+import type { ResolvedGateway } from '../../topology/gateways/gateways.ts';
 import { bucketOf, packetOf } from '../../topology/qos/qos.ts';
 import { gatewaySwitchPortName } from '../names.ts';
 import type { Columns, Northbound } from '../rows.ts';
@@ -22,7 +22,7 @@ import { bandwidthOf, quoted } from './limit-rows.ts';
 type Side = Pick<Columns<'QoS'>, 'direction' | 'match' | 'priority'>;
 
 /** The sides of all traffic of a Gateway. Agents know its MAC, and not the number of its port. */
-export function gatewaySides({ name, addresses }: GatewayWay): Record<keyof OutsideQoS, Side> {
+export function gatewaySides({ name, addresses }: ResolvedGateway): Record<keyof OutsideQoS, Side> {
   const port = quoted(gatewaySwitchPortName(name));
   const mac = macOf(parseAddress(addresses[0]!)!);
   const priority = outsideRatePriorities.Gateway;

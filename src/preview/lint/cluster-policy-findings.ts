@@ -47,7 +47,7 @@ export const domainNameFindings = (policy: ManifestObject): readonly FieldFindin
     return mistake === undefined ? [] : [{ field, message: `${field} ${mistake}` }];
   });
 
-/** What is wrong with a name, and the cure. */
+/** What is wrong with a name, and the fix. */
 function mistakeIn(name: string): string | undefined {
   const host = name
     .trim()

@@ -6,7 +6,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { hasRequirements } from '../../model/kubernetes/selector.ts';
 import { firstNames } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
 import { isFenced } from '../../topology/subnets/claimed-namespaces.ts';
 import { selectedNamespaces } from '../../topology/subnets/selected-namespaces.ts';
 import { servingNamespace } from '../../topology/subnets/subnet-selection.ts';
@@ -34,7 +34,7 @@ function unknownValue(value: string | undefined): readonly LabelFinding[] {
 /** Only a Subnet of a private Vpc gets the note, and only the first Subnet of each namespace. */
 function missingLabel(world: World<Inputs>, name: string): readonly LabelFinding[] {
   const { vpc, namespaceSelector } = world.get('Subnet', name)?.spec ?? {};
-  if (vpc === undefined || !hasRequirements(namespaceSelector) || world.derive(hasNodePorts, vpc)) return [];
+  if (vpc === undefined || !hasRequirements(namespaceSelector) || world.derive(isAttachedToNodes, vpc)) return [];
   const namespaces = selectedNamespaces(world, namespaceSelector).filter(
     (namespace) =>
       labelOf(world, namespace) === undefined &&

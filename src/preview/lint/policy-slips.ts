@@ -73,9 +73,9 @@ function portMistake(
   const named = receivers.flatMap(({ ports }) => ports.filter(({ name }) => name !== ''));
   if (named.some((each) => each.name === port && each.protocol === protocol)) return undefined;
   const known = [...new Set(named.map((each) => `${each.name} (${each.protocol})`))];
-  const cure =
+  const fix =
     known.length === 0
       ? 'Name the port in the container, or write its number'
       : `They have ${known.slice(0, 5).join(', ')}`;
-  return `names ${protocol} port ${port}, which none of the selected pods has. ${cure}.`;
+  return `names ${protocol} port ${port}, which none of the selected pods has. ${fix}.`;
 }

@@ -10,7 +10,7 @@ import {
   egressRanges,
   isInside,
   serviceRange,
-  serviceRangeCure,
+  serviceRangeFix,
   serviceRangeMessage,
 } from '../../topology/policies/service-ranges.ts';
 import type { ServingFinding } from './serving.ts';
@@ -42,6 +42,6 @@ export function serviceRangeFindings(world: World<Inputs>, object: ManifestObjec
   const { index, cidr } = likely;
   return finding(
     index,
-    `egress[${index}]: most clusters have their Services in ${cidr}. If yours does, the rule does not match their traffic. ${serviceRangeCure}`,
+    `egress[${index}]: most clusters have their Services in ${cidr}. If yours does, the rule does not match their traffic. ${serviceRangeFix}`,
   );
 }

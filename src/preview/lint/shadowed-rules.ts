@@ -38,9 +38,9 @@ export function shadowedRules(world: World<Inputs>, name: string): readonly Shad
       const [other, first] = own ? [policy, own] : firstOf(earlier, direction, covers);
       if (!first || !other) return [];
       const where = own ? 'an earlier rule' : `ClusterNetworkPolicy ${other.meta.name}`;
-      const cure = own ? 'Write this rule first' : 'Give this policy a smaller priority';
+      const fix = own ? 'Write this rule first' : 'Give this policy a smaller priority';
       const title = first.name === '' ? '' : ` (${first.name})`;
-      const message = `has no effect: ${where}${title} comes first and ${verbs[first.action]} all its traffic. ${cure}, or remove it.`;
+      const message = `has no effect: ${where}${title} comes first and ${verbs[first.action]} all its traffic. ${fix}, or remove it.`;
       return [{ field: `spec.${direction}[${index}]`, message }];
     }),
   );

@@ -6,13 +6,18 @@ import { bothFamilies } from '../../net/address.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import type { Direction } from '../../northbound/policy-view.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { forwardedRanges, hasStrictDoors, isStrictIn, rangeMode } from '../../topology/join-network/enforcement.ts';
+import {
+  forwardedRanges,
+  hasStrictEntryPoints,
+  isStrictIn,
+  rangeMode,
+} from '../../topology/join-network/enforcement.ts';
 import { blockOf, hasAny, hasNode, type NodeInVpc, nodesInVpc } from '../../topology/policies/node-blocks.ts';
 import { isProtected } from '../../topology/policies/notices.ts';
 import { isolatedBy, limits, setsOfPod } from '../../topology/policies/pod-set-members.ts';
 import { wideRules } from '../../topology/policies/wide-ranges.ts';
-import { placeOfPod } from '../../topology/services/node-doors.ts';
-import { admits, type Door, doorsOf, hidesClients, type Known } from '../doors.ts';
+import { placeOfPod } from '../../topology/services/node-entry-points.ts';
+import { admits, type EntryPoint, entryPointsOf, hidesClients, type Known } from '../entry-points.ts';
 import { policiesSelecting } from '../policy-verdict.ts';
 import { type Effect, expose } from './feature.ts';
 
@@ -23,14 +28,14 @@ export function enforcementChanges(before: Known, after: Known, key: string): re
   const vpc = pod && placeOfPod(world, pod)?.vpc;
   if (!pod || vpc === undefined) return [];
   const wasAttached = before.world.get('Vpc', vpc)?.spec.nodeAttachment !== undefined;
-  if (!wasAttached || hasStrictDoors(before.world, vpc) === hasStrictDoors(world, vpc)) return [];
-  const doors = isProtected(world, key) ? doorsOf(after, pod, new Set()) : [];
-  const names = [...new Set(doors.flatMap(({ atNodes }) => atNodes?.name ?? []))];
-  if (!hasStrictDoors(world, vpc))
+  if (!wasAttached || hasStrictEntryPoints(before.world, vpc) === hasStrictEntryPoints(world, vpc)) return [];
+  const entryPoints = isProtected(world, key) ? entryPointsOf(after, pod, new Set()) : [];
+  const names = [...new Set(entryPoints.flatMap(({ atNodes }) => atNodes?.name ?? []))];
+  if (!hasStrictEntryPoints(world, vpc))
     return names.map((name) => expose(`accept every client that their node hides at ${name}`));
   const limited = world.derive(setsOfPod, key).filter(({ set }) => limits(world, set, 'egress'));
   const effects = [
-    ...doors.flatMap((door) => lostClients(after, pod, vpc, door)),
+    ...entryPoints.flatMap((entryPoint) => lostClients(after, pod, vpc, entryPoint)),
     ...names.map((name) => `accept pods at ${name} only if their policies allow these pods`),
     ...limited.flatMap(({ set }) => [
       'use node ports and host ports only if their egress rules allow the pods behind them',
@@ -67,15 +72,15 @@ export function rangeModeChanges(before: Known, { world }: Known, key: string): 
   );
 }
 
-function lostClients(known: Known, pod: Inputs['Pod'], vpc: string, door: Door): readonly string[] {
+function lostClients(known: Known, pod: Inputs['Pod'], vpc: string, entryPoint: EntryPoint): readonly string[] {
   return known.world
     .derive(forwardedRanges, vpc)
-    .filter(({ family }) => hidesClients(known, pod, door, family))
+    .filter(({ family }) => hidesClients(known, pod, entryPoint, family))
     .map(formatCidr)
-    .filter((cidr) => !admits(known, pod, door, { cidr }))
+    .filter((cidr) => !admits(known, pod, entryPoint, { cidr }))
     .map(
       (cidr) =>
-        `no longer accept clients outside at ${door.atNodes?.name}: to keep them, allow ${cidr} on ${door.protocol} ${door.port}`,
+        `no longer accept clients outside at ${entryPoint.atNodes?.name}: to keep them, allow ${cidr} on ${entryPoint.protocol} ${entryPoint.port}`,
     );
 }
 

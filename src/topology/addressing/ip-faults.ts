@@ -76,19 +76,19 @@ export function conflict(world: World<Inputs>, key: string, contest: typeof esta
     const release =
       routerMove(world, winner) ??
       (world.get('IP', winner)?.meta.namespace === namespace ? 'delete that IP' : undefined);
-    const cure = isOfSamePod(ip, world.get('IP', winner))
+    const fix = isOfSamePod(ip, world.get('IP', winner))
       ? 'Recreate that pod, and this IP takes the address over'
       : `Choose another address${release ? `, or ${release}` : ''}`;
-    const message = `Address ${text} is held by ${describe(world, winner, namespace)}. ${cure}.`;
+    const message = `Address ${text} is held by ${describe(world, winner, namespace)}. ${fix}.`;
     return byRecreation(ip, { reason: 'AddressTaken', value: text, message }, 'addresses');
   }
   const mac = claimedMac(ip);
   if (mac === undefined) return undefined;
-  const cure = isUnmanaged(world.get('Subnet', subnet))
+  const fix = isUnmanaged(world.get('Subnet', subnet))
     ? 'Choose another one'
     : 'Choose another one, or remove spec.mac';
   const taken = (whose: string) =>
-    byRecreation(ip, { reason: 'MACTaken', value: mac, message: `MAC ${mac} ${whose}. ${cure}.` }, 'mac');
+    byRecreation(ip, { reason: 'MACTaken', value: mac, message: `MAC ${mac} ${whose}. ${fix}.` }, 'mac');
   if (mac === world.derive(subnetNetwork, subnet)?.routerMac) return taken(`belongs to the router of Subnet ${subnet}`);
   const winner = rivalOf(world, key, contest, 'mac', subnet, mac);
   return winner === undefined ? undefined : taken(`is held by ${describe(world, winner, namespace)}`);

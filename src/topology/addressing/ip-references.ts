@@ -94,7 +94,7 @@ export const ipReferences: Derivation<Inputs, Finding | undefined> = {
   },
 };
 
-/** Adds to a cure that the API server refuses it as an edit. */
+/** Adds to a fix that the API server refuses it as an edit. */
 export function byRecreation(
   ip: IPFacts,
   finding: Finding | undefined,

@@ -16,7 +16,7 @@ import { describeClash, firstClash } from '../claims/ranges.ts';
 import { egressOf, leavesByNodeLink } from '../egress/egress.ts';
 import { stretchOf } from '../evpn/evpn.ts';
 import { hostNetworkOverlap } from '../host/host-networks.ts';
-import { hasNodePorts } from '../join-network/join-network.ts';
+import { isAttachedToNodes } from '../join-network/join-network.ts';
 import { rangesInForce } from '../services/load-balancer-pools.ts';
 
 /** An entry of `announce` that is in effect. */
@@ -147,7 +147,7 @@ const decideSubnet: Derivation<Inputs, Decision> = {
         name,
         `Nothing leaves Subnet ${name}, so its pods could not answer. Write egress.mode Distributed or Centralized there, or remove the entry.`,
       );
-    if (world.derive(leavesByNodeLink, name) || egress.gateways.some((way) => way.nodeAddresses))
+    if (world.derive(leavesByNodeLink, name) || egress.gateways.some((gateway) => gateway.nodeAddresses))
       return notAnnounceable(
         name,
         `Subnet ${name} leaves with the address of a node, which forwards nothing to its range. Use a Gateway on an External Subnet, or remove the entry.`,
@@ -159,9 +159,9 @@ const decideSubnet: Derivation<Inputs, Decision> = {
       );
     const common = { subnet: name, ranges: subnet.spec.cidrs };
     if (egress.mode === 'Distributed') return { ...common, from: 'Nodes' };
-    const gateways = egress.carriers.map((way) => way.name);
+    const gateways = egress.carriers.map((gateway) => gateway.name);
     if (gateways.length === 0) return { ...common, from: 'Gateways' };
-    const onVlans = egress.carriers.filter((way) => !isRoutedGateway(world, way.name));
+    const onVlans = egress.carriers.filter((gateway) => !isRoutedGateway(world, gateway.name));
     if (onVlans.length === 0) return takenOnNodes(world, subnet) ?? { ...common, from: 'Gateways', gateways };
     // With an IPv6 next hop FRR also sends the node's link-local address, and routers prefer that.
     if (common.ranges.every((text) => text.includes(':')))
@@ -169,14 +169,14 @@ const decideSubnet: Derivation<Inputs, Decision> = {
         name,
         `Subnet ${name} has IPv6 only, and a Gateway on a VLAN is announced for IPv4 only. Remove the entry.`,
       );
-    const nextHops = onVlans.flatMap((way) => inFamily('ipv4', way.addresses)[0] ?? []);
+    const nextHops = onVlans.flatMap((gateway) => inFamily('ipv4', gateway.addresses)[0] ?? []);
     return nextHops.length > 0 ? { ...common, from: 'Nodes', nextHops } : { ...common, from: 'Gateways' };
   },
 };
 
 /** The node of a routed Gateway needs a route to the Subnet of a private Vpc. */
 function takenOnNodes(world: World<Inputs>, subnet: Inputs['Subnet']): Finding | undefined {
-  if (world.derive(hasNodePorts, subnet.spec.vpc ?? '')) return undefined;
+  if (world.derive(isAttachedToNodes, subnet.spec.vpc ?? '')) return undefined;
   const nodes = subnetClaims(subnet);
   const clash = firstClash(world, { kind: 'Gateway', nodes });
   return (

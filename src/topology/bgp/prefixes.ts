@@ -8,7 +8,7 @@ import { formatAddress, parseAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidrs } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { gatewayWay } from '../gateways/gateways.ts';
+import { resolvedGateway } from '../gateways/gateways.ts';
 import { ofBalancedServices } from '../services/balanced-shards.ts';
 import { nodesServing } from '../services/offers-in-status.ts';
 import { endpointsOfService, isForwarded } from '../services/services.ts';
@@ -136,7 +136,7 @@ export function offersOf(world: World<Inputs>, entry: Entry): readonly Offer[] {
 const offersOfGateway: Derivation<Inputs, readonly Offer[]> = {
   name: 'bgpOffersOfGateway',
   compute(world, name) {
-    const own = world.derive(gatewayWay, name)?.addresses ?? [];
+    const own = world.derive(resolvedGateway, name)?.addresses ?? [];
     const others = world.list(ipsByGateway, name).flatMap((key) => Object.values(world.get('IP', key)?.held ?? {}));
     return [...own, ...others]
       .flatMap((text) => parseAddress(text ?? '') ?? [])
@@ -151,7 +151,7 @@ function routedOffersOf(
 ): readonly Offer[] {
   if (from !== 'Gateways') return [];
   if (gateways) {
-    const links = gateways.flatMap((name) => world.derive(gatewayWay, name)?.transit ?? []);
+    const links = gateways.flatMap((name) => world.derive(resolvedGateway, name)?.transit ?? []);
     return networks.filter(({ family }) => links.some((link) => link.family === family)).map((each) => offer(each));
   }
   const external = subnet ?? world.get('LoadBalancerIPPool', loadBalancerIPPool ?? '')?.spec.subnet ?? '';

@@ -61,12 +61,12 @@ export const describeClash = ({ want, held }: Clash): string => `${want.text} ov
 
 /**
  * A clash as the reason to refuse the newcomer.
- * @param cure the first half of the advice; the second says how to free the range
+ * @param fix the first half of the advice; the second says how to free the range
  */
-export const refusalFor = (clash: Clash | undefined, cure = 'Choose another range'): Finding | undefined =>
+export const refusalFor = (clash: Clash | undefined, fix = 'Choose another range'): Finding | undefined =>
   clash && {
     reason: 'Overlap',
     refs: clash.held.vpc === undefined ? [] : [`Vpc/${clash.held.vpc}`],
     value: clash.want.text,
-    message: `${describeClash(clash)} ${cure}${clash.held.release === undefined ? '' : `, or ${clash.held.release}`}.`,
+    message: `${describeClash(clash)} ${fix}${clash.held.release === undefined ? '' : `, or ${clash.held.release}`}.`,
   };

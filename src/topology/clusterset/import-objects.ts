@@ -202,14 +202,14 @@ export function importCondition(world: World<Inputs>, meta: Meta, imported: Impo
   const isServed = world
     .derive(importedSlices, `${meta.namespace}/${meta.name}`)
     .some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready));
-  const cure = `Ask in ${imported.exports.map(({ cluster }) => cluster).join(', ')}: subnetes why serviceexport ${meta.name} -n ${meta.namespace}`;
+  const fix = `Ask in ${imported.exports.map(({ cluster }) => cluster).join(', ')}: subnetes why serviceexport ${meta.name} -n ${meta.namespace}`;
   const served = (message: string): StandardCondition =>
     isServed
       ? condition('True', 'Ready', `${message}${without}`)
       : condition(
           'False',
           'NoEndpoints',
-          `No cluster has a ready endpoint that this one reaches.${without || ` ${cure}`}`,
+          `No cluster has a ready endpoint that this one reaches.${without || ` ${fix}`}`,
         );
   if (isHeadless(imported)) return served('DNS answers with the addresses of the pods.');
   const name = derivedName(meta.name);

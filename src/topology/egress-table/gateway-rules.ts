@@ -5,17 +5,17 @@ import { keyOf } from '../../model/meta.ts';
 import { formatAddress } from '../../net/address.ts';
 import { canonicalCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { egressWay, presentCarriers } from '../egress/egress-gateways.ts';
+import { presentCarriers, resolvedEgress } from '../egress/egress-gateways.ts';
 import { routerPriority } from '../egress/priorities.ts';
 import { egressesOfVpc } from '../egress/selected-pods.ts';
 import { type SnatSpec, visibleAddresses } from '../egress/snat.ts';
 import { nexthopsOf } from '../gateways/carriers.ts';
-import { floatingWay } from '../gateways/floating-addresses.ts';
-import { type GatewayWay, gatewayWay } from '../gateways/gateways.ts';
+import { resolvedFloatingIP } from '../gateways/floating-addresses.ts';
+import { type ResolvedGateway, resolvedGateway } from '../gateways/gateways.ts';
 import { type AnswerPort, answerPorts } from '../services/gateway-endpoints.ts';
 import { type EgressRule, inEachFamily, type Path, type Traffic } from './rule.ts';
 
-const toGateway = ({ transit }: GatewayWay): Pick<EgressRule, 'action' | 'nexthops'> => ({
+const toGateway = ({ transit }: ResolvedGateway): Pick<EgressRule, 'action' | 'nexthops'> => ({
   action: 'reroute',
   nexthops: transit.map(({ gateway }) => formatAddress(gateway)),
 });
@@ -27,7 +27,7 @@ export const fromEndpoints = (gateway: string, port: AnswerPort): Omit<Traffic, 
 });
 
 /** Pods that clients reach through a Gateway reply through it, whichever path their Subnet has. */
-export function gatewayRules(world: World<Inputs>, gateway: GatewayWay): readonly EgressRule[] {
+export function gatewayRules(world: World<Inputs>, gateway: ResolvedGateway): readonly EgressRule[] {
   const sources = { set: 'floatingPods', of: gateway.name } as const;
   const replies = world.derive(answerPorts, gateway.name).map((port) => ({
     key: `answers/${port.protocol}/${port.port}`,
@@ -41,9 +41,9 @@ export function gatewayRules(world: World<Inputs>, gateway: GatewayWay): readonl
 
 /** The rules of a floating address, by the key of its IP. They need rows only if the pod is not in the Gateway's set. */
 export function floatingRules(world: World<Inputs>, key: string): readonly EgressRule[] {
-  const way = world.derive(floatingWay, key);
-  if (way.state !== 'leads') return [];
-  const { gateway, translations, isPartial } = way;
+  const floating = world.derive(resolvedFloatingIP, key);
+  if (floating.state !== 'leads') return [];
+  const { gateway, translations, isPartial } = floating;
   const sources = translations.map(({ outside }) => outside);
   return inEachFamily({
     key: 'floating',
@@ -57,20 +57,20 @@ export function floatingRules(world: World<Inputs>, key: string): readonly Egres
 /** The rules of an Egress. Without a next hop of a family they drop, because no packet may leave with an unexpected source address. */
 export function egressRules(world: World<Inputs>, name: string): readonly EgressRule[] {
   const egress = world.get('Egress', name);
-  const way = world.derive(egressWay, name);
-  if (!egress || way?.vpc === undefined) return [];
-  const carriers = presentCarriers(world, egress, way);
+  const resolved = world.derive(resolvedEgress, name);
+  if (!egress || resolved?.vpc === undefined) return [];
+  const carriers = presentCarriers(world, egress, resolved);
   const path = throughGateways(world, egress.spec, carriers);
   const rules = inEachFamily({
     key: '',
-    priority: world.derive(egressesOfVpc, way.vpc).find((each) => each.name === name)?.place ?? 0,
+    priority: world.derive(egressesOfVpc, resolved.vpc).find((each) => each.name === name)?.routerPriority ?? 0,
     sources: { set: 'egressPods', of: name },
     destinations: egress.spec.destinations && canonicalCidrs(egress.spec.destinations),
     action: 'drop',
   });
   return rules.flatMap((rule): readonly EgressRule[] => {
-    if (way.state === 'waiting') return [{ ...rule, action: undefined, path: { ...path, waiting: true } }];
-    const nexthops = nexthopsOf({ carriers, gateways: way.gateways }, rule.family);
+    if (resolved.state === 'waiting') return [{ ...rule, action: undefined, path: { ...path, waiting: true } }];
+    const nexthops = nexthopsOf({ carriers, gateways: resolved.gateways }, rule.family);
     if (nexthops.length === 0) return [{ ...rule, path }];
     return [
       { ...rule, action: 'reroute', nexthops, path },
@@ -81,12 +81,12 @@ export function egressRules(world: World<Inputs>, name: string): readonly Egress
 }
 
 /** The path through the Gateways of a spec, or through the previous ones while those still carry the traffic. */
-export function throughGateways(world: World<Inputs>, spec: SnatSpec, carriers: readonly GatewayWay[]): Path {
+export function throughGateways(world: World<Inputs>, spec: SnatSpec, carriers: readonly ResolvedGateway[]): Path {
   const { gateways: wanted = [], snatService, snatExceptions } = spec;
   const carrying = carriers.map(({ name }) => name);
   const gateways = (carrying.every((name) => wanted.includes(name)) ? wanted : carrying).map((name) => {
-    const way = snatService ? carriers.find((each) => each.name === name) : world.derive(gatewayWay, name);
-    return { name, carries: carrying.includes(name), sources: visibleAddresses(spec, way) };
+    const gateway = snatService ? carriers.find((each) => each.name === name) : world.derive(resolvedGateway, name);
+    return { name, carries: carrying.includes(name), sources: visibleAddresses(spec, gateway) };
   });
   return {
     through: 'gateways',

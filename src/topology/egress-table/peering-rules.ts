@@ -5,7 +5,7 @@ import { type Cidr, formatCidr, parseCidrs, without } from '../../net/cidr.ts';
 import { inFamily } from '../../net/text.ts';
 import type { World } from '../../store/store.ts';
 import { clusterLink } from '../clusters/links.ts';
-import { defaultRoutes, hasWayOut } from '../egress/egress.ts';
+import { defaultRoutes, hasEgressPath } from '../egress/egress.ts';
 import { routerPriority } from '../egress/priorities.ts';
 import type { PeeringSide } from '../peerings/peerings.ts';
 import type { RemotePeering } from '../peerings/remote.ts';
@@ -32,7 +32,7 @@ export function remotePeeringRules(
 }
 
 function toRanges(world: World<Inputs>, vpc: string, key: string, ranges: readonly Cidr[]): readonly EgressRule[] {
-  if (!world.derive(hasWayOut, vpc)) return [];
+  if (!world.derive(hasEgressPath, vpc)) return [];
   return inEachFamily({ key, priority: routerPriority.local, destinations: ranges.map(formatCidr), action: 'allow' });
 }
 

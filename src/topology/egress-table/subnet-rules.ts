@@ -7,11 +7,11 @@ import { canonicalCidrs } from '../../net/cidr.ts';
 import { linkEnds } from '../../net/internal-ranges.ts';
 import { familyOfText, inFamily } from '../../net/text.ts';
 import type { World } from '../../store/store.ts';
-import { egressOf, hasWayOut, leavesByNodeLink, type SubnetEgress } from '../egress/egress.ts';
+import { egressOf, hasEgressPath, leavesByNodeLink, type SubnetEgress } from '../egress/egress.ts';
 import { forwardedHostsOf } from '../egress/forwarded-hosts.ts';
 import { routerPriority } from '../egress/priorities.ts';
-import { carriersOf, nexthopsOf, waysOf } from '../gateways/carriers.ts';
-import { nodeAddresses, nodePortsIn } from '../join-network/node-addresses.ts';
+import { carriersOf, nexthopsOf, resolvedGateways } from '../gateways/carriers.ts';
+import { joinPortsIn, nodeAddresses } from '../join-network/node-addresses.ts';
 import { subnetNetwork } from '../subnets/subnets.ts';
 import { physicalRouterPort } from '../uplinks/physical-subnets.ts';
 import { throughGateways } from './gateway-rules.ts';
@@ -21,7 +21,7 @@ import { type EgressRule, inEachFamily, type Path } from './rule.ts';
 /** The rules. */
 export function subnetRules(world: World<Inputs>, name: string): readonly EgressRule[] {
   const { vpc, cidrs } = world.get('Subnet', name)?.spec ?? {};
-  if (vpc === undefined || !world.derive(hasWayOut, vpc)) return [];
+  if (vpc === undefined || !world.derive(hasEgressPath, vpc)) return [];
   const ranges = world.derive(subnetNetwork, name)?.families.map(({ text }) => text) ?? canonicalCidrs(cidrs);
   const egress = world.derive(egressOf, name);
   if (!egress) return ranges.flatMap((range) => physicalRules(world, name, vpc, range));
@@ -42,7 +42,9 @@ export function pathOfSubnet(world: World<Inputs>, name: string): Path {
   if (!subnet || mode !== 'Centralized') return { through: mode === 'Distributed' ? 'node' : 'nothing', gateways: [] };
   const { vpc = '', egress } = subnet.spec;
   const carriers =
-    wanted?.mode === mode ? wanted.carriers : carriersOf(waysOf(world, vpc, subnet.egressInForce?.gateways ?? []));
+    wanted?.mode === mode
+      ? wanted.carriers
+      : carriersOf(resolvedGateways(world, vpc, subnet.egressInForce?.gateways ?? []));
   return throughGateways(world, egress, carriers);
 }
 
@@ -79,7 +81,7 @@ function hybridRules(world: World<Inputs>, subnet: string, vpc: string): readonl
     priority: routerPriority.hybrid,
     destinations: { set: 'hybridPeers', of: subnet },
   } as const;
-  return world.derive(nodePortsIn, vpc).flatMap(({ node }) => {
+  return world.derive(joinPortsIn, vpc).flatMap(({ node }) => {
     const [rule] = inEachFamily({ ...toPeers, ...toOwnNode(world, node, vpc) }, ['ipv4']);
     return rule ? { ...rule, key: `hybrid/${node}` } : [];
   });
@@ -98,7 +100,7 @@ function physicalRules(world: World<Inputs>, name: string, vpc: string, range: s
     sources: range,
     destinations: { set: 'nodes', of: name },
   } as const;
-  const nodes = inFamily(family, world.derive(nodeAddresses, '')).length > 0 ? world.derive(nodePortsIn, vpc) : [];
+  const nodes = inFamily(family, world.derive(nodeAddresses, '')).length > 0 ? world.derive(joinPortsIn, vpc) : [];
   return [
     ...inEachFamily({ ...toPods, key: 'local', action: 'allow' }, [family]),
     ...nodes.flatMap(({ node }) => inEachFamily({ ...toNodes, key: `node/${node}`, ...toOwnNode(world, node, vpc) })),

@@ -9,7 +9,7 @@ import type { Family } from '../../net/address.ts';
 import type { Derivation } from '../../store/store.ts';
 import { gatewaysIn } from '../egress/egress.ts';
 import { egressesOfVpc } from '../egress/selected-pods.ts';
-import { nodePortsIn } from '../join-network/node-addresses.ts';
+import { joinPortsIn } from '../join-network/node-addresses.ts';
 import { peersOf, remotePeeringsOf, sideTowards } from '../peerings/peerings.ts';
 import { subnetNetwork } from '../subnets/subnets.ts';
 import { egressRules, floatingRules, gatewayRules } from './gateway-rules.ts';
@@ -32,7 +32,7 @@ export const egressTable: Derivation<Inputs, readonly EgressRule[], [vpc: string
     return [
       ...of('Vpc', vpcRules(world, vpc)),
       ...subnets.flatMap((name) => of(`Subnet/${name}`, subnetRules(world, name))),
-      ...world.derive(nodePortsIn, vpc).flatMap(({ node }) => of(`Node/${node}`, nodeRules(world, node, vpc))),
+      ...world.derive(joinPortsIn, vpc).flatMap(({ node }) => of(`Node/${node}`, nodeRules(world, node, vpc))),
       ...gatewaysIn(world, vpc).flatMap((gateway) => of(`Gateway/${gateway.name}`, gatewayRules(world, gateway))),
       ...world.list(floatingByVpc, vpc).flatMap((key) => of(`IP/${key}`, floatingRules(world, key))),
       ...world.derive(egressesOfVpc, vpc).flatMap(({ name }) => of(`Egress/${name}`, egressRules(world, name))),

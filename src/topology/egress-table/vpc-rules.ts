@@ -4,9 +4,9 @@ import type { Inputs } from '../../model/facts.ts';
 import { canonicalCidrs, formatCidr, parseCidrs, without } from '../../net/cidr.ts';
 import { linkEnds } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
-import { defaultRoutes, exposesServices, gatewaysIn, hasWayOut } from '../egress/egress.ts';
+import { defaultRoutes, exposesServices, gatewaysIn, hasEgressPath } from '../egress/egress.ts';
 import { routerPriority } from '../egress/priorities.ts';
-import { configOf, hasNodePorts, joinNetworkOf } from '../join-network/join-network.ts';
+import { configOf, isAttachedToNodes, joinNetworkOf } from '../join-network/join-network.ts';
 import { serviceLinkRanges } from '../node-links/service-links.ts';
 import { linkNetworks, unservedCidrs } from '../services/cluster-services.ts';
 import { tenantRangesIn } from '../services/tenant-sources.ts';
@@ -16,8 +16,8 @@ import { type EgressRule, inEachFamily } from './rule.ts';
 /** The rules; none if nothing can leave the Vpc. */
 export function vpcRules(world: World<Inputs>, name: string): readonly EgressRule[] {
   const vpc = world.get('Vpc', name);
-  if (!vpc || !world.derive(hasWayOut, name)) return [];
-  const isAttached = world.derive(hasNodePorts, name);
+  if (!vpc || !world.derive(hasEgressPath, name)) return [];
+  const isAttached = world.derive(isAttachedToNodes, name);
   const join = isAttached ? (joinNetworkOf(world, vpc)?.cidrs ?? []).map(formatCidr) : [];
   const routes = vpc.spec.staticRoutes ?? [];
   const routed = canonicalCidrs(routes.flatMap(({ destination }) => destination ?? []));

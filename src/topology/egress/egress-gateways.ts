@@ -6,8 +6,8 @@ import { keyOf } from '../../model/meta.ts';
 import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { carriersOf, gatewayListFinding, notReady, waysOf } from '../gateways/carriers.ts';
-import type { GatewayWay } from '../gateways/gateways.ts';
+import { carriersOf, gatewayListFinding, notReady, resolvedGateways } from '../gateways/carriers.ts';
+import type { ResolvedGateway } from '../gateways/gateways.ts';
 import { gatewayEnds } from '../gateways/gateways.ts';
 import { serviceSource } from './snat-service.ts';
 
@@ -15,7 +15,7 @@ import { serviceSource } from './snat-service.ts';
  * How the pods of an Egress leave now. Before its first packet is sent to a Gateway, the status says so (`vpc`), and stays.
  * A controller that starts while all Gateways are down therefore knows that these pods must not leave another way.
  */
-export interface EgressWay {
+export interface ResolvedEgress {
   /** The Vpc whose pods it selects; `undefined` for one that selects none, because a reference is wrong from the start. */
   readonly vpc: string | undefined;
   /** What `status.vpc` must say. */
@@ -26,18 +26,18 @@ export interface EgressWay {
    */
   readonly state: 'waiting' | 'inForce' | 'held';
   /** The Gateways that share the traffic now, by name. */
-  readonly carriers: readonly GatewayWay[];
+  readonly carriers: readonly ResolvedGateway[];
   /** Those and the ones that may take over: they know the addresses already. By name. */
-  readonly gateways: readonly GatewayWay[];
+  readonly gateways: readonly ResolvedGateway[];
   /** What is missing or not allowed. */
   readonly reference: Finding | undefined;
   /** Why no Gateway of the spec carries the traffic. */
   readonly finding: Finding | undefined;
 }
 
-/** The way of an Egress. */
-export const egressWay: Derivation<Inputs, EgressWay | undefined> = {
-  name: 'egressWay',
+/** The state of an Egress. */
+export const resolvedEgress: Derivation<Inputs, ResolvedEgress | undefined> = {
+  name: 'resolvedEgress',
   compute(world, name) {
     const egress = world.get('Egress', name);
     if (!egress || !hasFeature(world, 'egress')) return undefined;
@@ -51,24 +51,24 @@ export const egressWay: Derivation<Inputs, EgressWay | undefined> = {
       keepsSources: spec.snat === 'Disabled',
       inForce: before !== undefined,
     });
-    if (spec.snatService) return wayOfService(world, egress, spec.snatService, vpc, reference);
+    if (spec.snatService) return resolveWithService(world, egress, spec.snatService, vpc, reference);
     const held = { vpc: before, record: before, state: 'held', carriers: [], gateways: [] } as const;
     // A Gateway that vanishes must not set pods free.
     if (vpc === undefined || reference) {
       if (before === undefined || hasAllCarriers(world, egress)) return { ...held, reference, finding: undefined };
-      const rest = waysOf(world, before, egress.carried);
+      const rest = resolvedGateways(world, before, egress.carried);
       return { ...held, state: 'inForce', carriers: carriersOf(rest), gateways: rest, reference, finding: undefined };
     }
-    const gateways = waysOf(world, vpc, spec.gateways);
+    const gateways = resolvedGateways(world, vpc, spec.gateways);
     const carriers = carriersOf(gateways);
-    const way = { vpc, record: before, carriers, gateways, reference };
+    const resolved = { vpc, record: before, carriers, gateways, reference };
     if (carriers.length > 0) {
       if (before !== undefined && before !== vpc) return { ...held, record: vpc, reference, finding: undefined };
-      return { ...way, record: vpc, state: before === undefined ? 'waiting' : 'inForce', finding: undefined };
+      return { ...resolved, record: vpc, state: before === undefined ? 'waiting' : 'inForce', finding: undefined };
     }
     if (before === undefined)
       return {
-        ...way,
+        ...resolved,
         state: 'waiting',
         finding: notReady(spec.gateways, 'the selected pods leave as without this Egress.'),
       };
@@ -81,43 +81,47 @@ export const egressWay: Derivation<Inputs, EgressWay | undefined> = {
       };
     const to = spec.destinations ? 'its destinations' : 'the outside';
     const finding = notReady(spec.gateways, `traffic of the selected pods to ${to} is dropped.`);
-    return { ...way, state: 'inForce', finding };
+    return { ...resolved, state: 'inForce', finding };
   },
 };
 
 /** The rows of such an Egress are not held after a mistake, because the Service's last address may go to another tenant. */
-function wayOfService(
+function resolveWithService(
   world: World<Inputs>,
   { spec, vpc: before, carried }: Inputs['Egress'],
   service: ServiceName,
   wantedVpc: string | undefined,
   listFinding: Finding | undefined,
-): EgressWay {
+): ResolvedEgress {
   const vpc = listFinding ? before : wantedVpc;
   const source = serviceSource(world, service, vpc ?? '', listFinding ? carried : spec.gateways);
   const reference = listFinding ?? source.reference;
   const gateways = source.gateway ? [source.gateway] : [];
   const carriers = carriersOf(gateways);
-  const way = { vpc, record: before, carriers, gateways, reference, finding: undefined };
-  if (before === undefined && reference) return { ...way, vpc: undefined, state: 'held' };
+  const resolved = { vpc, record: before, carriers, gateways, reference, finding: undefined };
+  if (before === undefined && reference) return { ...resolved, vpc: undefined, state: 'held' };
   const state = before === undefined ? 'waiting' : 'inForce';
   // The status must name the other Vpc before its pods are sent to a Gateway.
   if (before !== undefined && before !== vpc)
-    return { ...way, vpc: before, record: vpc, state, carriers: [], gateways: [] };
-  if (carriers.length > 0) return { ...way, record: vpc, state };
+    return { ...resolved, vpc: before, record: vpc, state, carriers: [], gateways: [] };
+  if (carriers.length > 0) return { ...resolved, record: vpc, state };
   const consequence =
     state === 'waiting' ? 'the selected pods leave as without this Egress.' : 'the traffic of this Egress is dropped.';
   if (reference)
-    return { ...way, state, reference: { ...reference, message: `${reference.message} (Until then ${consequence})` } };
-  if (source.gateway) return { ...way, state, finding: notReady([source.gateway.name], consequence) };
+    return {
+      ...resolved,
+      state,
+      reference: { ...reference, message: `${reference.message} (Until then ${consequence})` },
+    };
+  if (source.gateway) return { ...resolved, state, finding: notReady([source.gateway.name], consequence) };
   const message = `Service ${keyOf(service)} (snatService) has no external address: ${consequence} See kubectl -n ${service.namespace} describe service ${service.name}`;
-  return { ...way, state, finding: { reason: 'ServiceAddressPending', message } };
+  return { ...resolved, state, finding: { reason: 'ServiceAddressPending', message } };
 }
 
 /** Make before break: Gateways that the spec no longer names and that still carry the traffic. */
 function previousCarriers(world: World<Inputs>, { vpc = '', carried, spec }: Inputs['Egress']): readonly string[] {
   if (carried.some((name) => spec.gateways.includes(name))) return [];
-  return carriersOf(waysOf(world, vpc, carried)).map(({ name }) => name);
+  return carriersOf(resolvedGateways(world, vpc, carried)).map(({ name }) => name);
 }
 
 /** Whether rows that are held still lead somewhere. OVN ignores a policy with a next hop whose Gateway is gone. */
@@ -128,7 +132,7 @@ const hasAllCarriers = (world: World<Inputs>, { carried }: Inputs['Egress']): bo
 export function presentCarriers(
   world: World<Inputs>,
   { vpc = '', carried }: Inputs['Egress'],
-  way: EgressWay,
-): readonly GatewayWay[] {
-  return way.state === 'held' ? carriersOf(waysOf(world, vpc, carried)) : way.carriers;
+  resolved: ResolvedEgress,
+): readonly ResolvedGateway[] {
+  return resolved.state === 'held' ? carriersOf(resolvedGateways(world, vpc, carried)) : resolved.carriers;
 }

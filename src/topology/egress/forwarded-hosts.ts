@@ -38,7 +38,8 @@ export const forwardedHostsOf: Derivation<Inputs, readonly ForwardedHosts[], [su
         return parseCidrs(world.get('Subnet', subnet)?.spec.cidrs ?? []);
       });
       const barred = hops.flatMap(([hop, networks]) => (hasEgress(world, vpc, name, hop) ? parseCidrs(networks) : []));
-      const hasWay = egress.gateways.some((way) => way.nodeAddresses) || outside.some((each) => each.family === family);
+      const hasWay =
+        egress.gateways.some((resolved) => resolved.nodeAddresses) || outside.some((each) => each.family === family);
       const leaving = hasWay ? all.flatMap((range) => without(range, [...outside, ...barred])) : [];
       const staying = all.flatMap((range) => without(range, leaving));
       return [{ family, leaving: leaving.map(formatCidr), staying: staying.map(formatCidr) }];

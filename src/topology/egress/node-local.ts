@@ -6,7 +6,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { type Cidr, formatCidr, outermost, parseCidr, parseCidrs, without } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation } from '../../store/store.ts';
-import { configOf, hasNodePorts } from '../join-network/join-network.ts';
+import { configOf, isAttachedToNodes } from '../join-network/join-network.ts';
 import { sharingVpcs } from '../node-links/service-links.ts';
 
 /** In its ambient mode, Istio translates the source of a kubelet's probes to these addresses. */
@@ -29,10 +29,10 @@ const usualCidrs = [
 export const nodeLocalRanges: Derivation<Inputs, readonly Cidr[]> = {
   name: 'nodeLocalRanges',
   compute(world, vpc) {
-    if (!world.derive(hasNodePorts, vpc)) return [];
+    if (!world.derive(isAttachedToNodes, vpc)) return [];
     // The load balancers of shared Services lead to the service links on the client's node.
     const usesLinks = vpc === defaultName && world.derive(sharingVpcs, '').length > 0;
-    const links = usesLinks ? Object.values(internalRanges.nodeCables) : [];
+    const links = usesLinks ? Object.values(internalRanges.nodeVeths) : [];
     const usual = hasNewBehavior(world, 'nodeLocalCidrs') ? usualCidrs : [linkLocalCidr, ...usualCidrs];
     return outermost(parseCidrs([...(configOf(world)?.spec.nodeLocalCidrs ?? usual), ...links]));
   },

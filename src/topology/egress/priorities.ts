@@ -45,11 +45,11 @@ export const routerPriority = {
 /** `Logical_Router_Policy.priority` in a platform router, and in the chains for platform access of a Vpc's router. */
 export const platformPriority = { requests: 4, replies: 3, rest: 2 } as const;
 
-/** How many Egresses of one priority have a place of their own. */
+/** How many Egresses of one priority have a router priority of their own. */
 const EGRESS_SLOTS = 3;
 
 /**
- * The place of an Egress in a Vpc's router: 13000 to 16002, between floating addresses and Subnets.
+ * The priority of an Egress in a Vpc's router: 13000 to 16002, between floating addresses and Subnets.
  *
  * @param priority of the Egress, 0 to 1000; the smaller wins
  * @param slot among those of equal priority, the oldest first
@@ -76,5 +76,5 @@ export const borderRouterPriority = { allow: 1000, drop: 1 } as const;
  */
 export const natPriority = { floating: 4000, moved: 3500, answers: 0 } as const;
 
-/** `NAT.priority` of an Egress with this place in the Vpc's router: 1 to 3003. */
+/** `NAT.priority` of an Egress with this priority in the Vpc's router: 1 to 3003. */
 export const egressNatPriority = (place: number): number => place - 12_999;

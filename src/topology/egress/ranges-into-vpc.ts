@@ -10,7 +10,7 @@ import { contains, formatCidr, networkOfOne, parseCidrs } from '../../net/cidr.t
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
 import { reachedFromSubnet } from '../claims/peered-ranges.ts';
-import { configOf, hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { configOf, isAttachedToNodes, joinCidrsOf } from '../join-network/join-network.ts';
 import { nodeAddresses } from '../join-network/node-addresses.ts';
 import { serviceLinkRanges } from '../node-links/service-links.ts';
 import { fallbackMtu, subnetNetwork } from '../subnets/subnets.ts';
@@ -32,7 +32,7 @@ export const rangesIntoVpc = (world: World<Inputs>, vpc: string, subnet: string)
  * answers through the Vpc, where connection tracking drops the answer unless the question came that way.
  */
 export function nodesThroughVpc(world: World<Inputs>, vpc: string, subnet: string): readonly string[] {
-  if (!world.derive(hasNodePorts, vpc)) return [];
+  if (!world.derive(isAttachedToNodes, vpc)) return [];
   const own = parseCidrs(world.get('Subnet', subnet)?.spec.cidrs);
   return world
     .derive(nodeAddresses, '')

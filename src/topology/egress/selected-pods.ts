@@ -15,14 +15,14 @@ import { ipPhase, presentPodKey } from '../addressing/ip.ts';
 import { matchesNat } from '../gateways/carriers.ts';
 import { floatingIPsOf, withoutFloating } from '../gateways/floating-addresses.ts';
 import { egressOf } from './egress.ts';
-import { egressWay } from './egress-gateways.ts';
+import { resolvedEgress } from './egress-gateways.ts';
 import { egressPriority } from './priorities.ts';
 
 /** An Egress among those of its Vpc. */
-export interface PlacedEgress {
+export interface RankedEgress {
   readonly name: string;
-  /** Its place in the Vpc's router: the larger goes first. */
-  readonly place: number;
+  /** Its priority in the Vpc's router: the larger goes first. */
+  readonly routerPriority: number;
 }
 
 /** The Egresses of one pod. */
@@ -46,23 +46,23 @@ export interface PodCount {
 const noEgresses: PodEgresses = { joined: [], shadowed: [] };
 
 /** The Egresses that select pods of a Vpc, in the order in which they apply. */
-export const egressesOfVpc: Derivation<Inputs, readonly PlacedEgress[]> = {
+export const egressesOfVpc: Derivation<Inputs, readonly RankedEgress[]> = {
   name: 'egressesOfVpc',
   compute(world, vpc) {
     const all = world
       .all('Egress')
-      .filter((name) => world.derive(egressWay, name)?.vpc === vpc)
+      .filter((name) => world.derive(resolvedEgress, name)?.vpc === vpc)
       .map((name) => world.get('Egress', name)!)
       .sort((a, b) => a.spec.priority - b.spec.priority || byAge(a, b));
     return all.map(({ meta, spec: { priority } }, index) => {
       const slot = index - all.findIndex((other) => other.spec.priority === priority);
-      return { name: meta.name, place: egressPriority(priority, slot) };
+      return { name: meta.name, routerPriority: egressPriority(priority, slot) };
     });
   },
 };
 
 /** Those that select pods of a namespace. */
-export const egressesOfNamespace: Derivation<Inputs, readonly PlacedEgress[], [vpc: string, namespace: string]> = {
+export const egressesOfNamespace: Derivation<Inputs, readonly RankedEgress[], [vpc: string, namespace: string]> = {
   name: 'egressesOfNamespace',
   compute(world, vpc, namespace) {
     const labels = world.get('Namespace', namespace)?.labels;
@@ -87,7 +87,7 @@ export const egressesOfIP: Derivation<Inputs, PodEgresses> = {
     const labels = world.get('Pod', presentPodKey(world, ip))?.labels ?? {};
     const floating = withoutFloating(world, key).length === 0 ? floatingIPsOf(world, key)[0]?.name : undefined;
     const joined: string[] = [];
-    const inForce: PlacedEgress[] = [];
+    const inForce: RankedEgress[] = [];
     const shadowed: { name: string; cause: string }[] = [];
     for (const egress of possible) {
       if (!selects(world.get('Egress', egress.name)?.spec.podSelector ?? {}, labels)) continue;
@@ -98,7 +98,7 @@ export const egressesOfIP: Derivation<Inputs, PodEgresses> = {
       }
       joined.push(egress.name);
       // One that no Gateway has carried yet takes pods from no other.
-      if (world.derive(egressWay, egress.name)?.state !== 'waiting') inForce.push(egress);
+      if (world.derive(resolvedEgress, egress.name)?.state !== 'waiting') inForce.push(egress);
     }
     return { joined, shadowed };
   },
@@ -125,7 +125,7 @@ const podsInNamespace: Derivation<Inputs, PodCount, [egress: string, namespace: 
 /** The Vpc of the first running pod in a namespace that an Egress matches, if the Gateways are in another one. */
 function vpcOfMatching(world: World<Inputs>, egress: string, namespace: string): string | undefined {
   const selector = world.get('Egress', egress)?.spec.podSelector ?? {};
-  const own = world.derive(egressWay, egress)?.vpc;
+  const own = world.derive(resolvedEgress, egress)?.vpc;
   for (const key of world.list(podsOfNamespace, namespace)) {
     const pod = world.get('Pod', key);
     const ip = pod && !pod.terminal && selects(selector, pod.labels) ? ipOfPod(world, pod.meta) : undefined;
@@ -156,9 +156,9 @@ export const podsOfEgress: Derivation<Inputs, PodCount> = {
 /** Why a pod does not leave through an Egress that selects it, given those that apply before. */
 function obstacle(
   world: World<Inputs>,
-  { name, place }: PlacedEgress,
+  { name, routerPriority }: RankedEgress,
   subnet: Inputs['Subnet'],
-  before: readonly PlacedEgress[],
+  before: readonly RankedEgress[],
 ): string | undefined {
   const { spec } = world.get('Egress', name)!;
   if (isPhysical(subnet)) return `Subnet ${subnet.meta.name} is a physical network: its pods leave through its router.`;
@@ -168,7 +168,7 @@ function obstacle(
     if (covers(first.destinations, spec.destinations))
       return `Egress ${other.name} applies first. Use different priorities or selectors.`;
     // OVN does not define which of two policies with the same priority applies.
-    if (other.place === place && meet(first.destinations, spec.destinations))
+    if (other.routerPriority === routerPriority && meet(first.destinations, spec.destinations))
       return `Egress ${other.name} has the same priority. Use different priorities.`;
     if (first.snat !== spec.snat && first.gateways.some((gateway) => spec.gateways.includes(gateway)))
       return `Egress ${other.name} has snat: ${first.snat} at the same Gateway. Use another Gateway.`;

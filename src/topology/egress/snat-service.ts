@@ -7,13 +7,13 @@ import type { Finding } from '../../model/verdict.ts';
 import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { holderOfAddress } from '../addressing/ip-findings.ts';
-import { waysOf } from '../gateways/carriers.ts';
-import type { GatewayWay } from '../gateways/gateways.ts';
+import { resolvedGateways } from '../gateways/carriers.ts';
+import type { ResolvedGateway } from '../gateways/gateways.ts';
 
 /** What an Egress gets from its Service. No field is set while the Service waits for its address. */
 export interface ServiceSource {
   /** The Gateway, with only the addresses and families of the Service. */
-  readonly gateway?: GatewayWay;
+  readonly gateway?: ResolvedGateway;
   /** A mistake in the reference. */
   readonly reference?: Finding;
 }
@@ -35,13 +35,13 @@ export function serviceSource(
   if (service.type !== 'LoadBalancer')
     return mistake('RefNotAccepted', `has type ${service.type}. Give it type LoadBalancer, or reference another one.`);
   if (service.ingress.length === 0) return {};
-  for (const way of waysOf(world, vpc, world.list(gatewaysOfVpc, vpc))) {
-    const addresses = service.pooled ? service.ingress.filter((address) => serves(world, way, name, address)) : [];
+  for (const gateway of resolvedGateways(world, vpc, world.list(gatewaysOfVpc, vpc))) {
+    const addresses = service.pooled ? service.ingress.filter((address) => serves(world, gateway, name, address)) : [];
     if (addresses.length === 0) continue;
-    if (!listed.includes(way.name))
-      return mistake('AddressNotOfGateway', `is served by Gateway ${way.name}. Add that Gateway to spec.gateways.`);
-    const transit = way.transit.filter(({ family }) => addresses.some((address) => familyOf(address) === family));
-    return { gateway: { ...way, addresses, transit } };
+    if (!listed.includes(gateway.name))
+      return mistake('AddressNotOfGateway', `is served by Gateway ${gateway.name}. Add that Gateway to spec.gateways.`);
+    const transit = gateway.transit.filter(({ family }) => addresses.some((address) => familyOf(address) === family));
+    return { gateway: { ...gateway, addresses, transit } };
   }
   return mistake(
     'AddressNotOfGateway',
@@ -50,10 +50,10 @@ export function serviceSource(
 }
 
 /** The status of a Service can be outdated, so the IP object of the address must agree with it. */
-function serves(world: World<Inputs>, way: GatewayWay, service: ServiceName, address: string): boolean {
-  if (way.addresses.includes(address)) return true;
-  const subnet = world.get('Gateway', way.name)?.spec.external.subnet ?? '';
+function serves(world: World<Inputs>, gateway: ResolvedGateway, service: ServiceName, address: string): boolean {
+  if (gateway.addresses.includes(address)) return true;
+  const subnet = world.get('Gateway', gateway.name)?.spec.external.subnet ?? '';
   const ip = world.get('IP', holderOfAddress(world, subnet, address) ?? '');
-  if (ip?.gateway !== way.name || ip.meta.namespace !== service.namespace || ip.spec.floating) return false;
+  if (ip?.gateway !== gateway.name || ip.meta.namespace !== service.namespace || ip.spec.floating) return false;
   return ip.spec.target === undefined || ip.spec.target.name === service.name;
 }

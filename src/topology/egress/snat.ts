@@ -4,7 +4,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { bothFamilies, type Family } from '../../net/address.ts';
 import { type Cidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
 import { familyOfText, inFamily } from '../../net/text.ts';
-import type { GatewayWay } from '../gateways/gateways.ts';
+import type { ResolvedGateway } from '../gateways/gateways.ts';
 
 /** The spec of an Egress, or a Subnet's `egress`. */
 export type SnatSpec = Partial<Inputs['Egress']['spec'] & Inputs['Subnet']['spec']['egress']>;
@@ -38,7 +38,7 @@ export function snatRule(spec: SnatSpec, ofGateway: readonly string[]): SnatRule
 }
 
 /** The source addresses that hosts outside see. */
-export const visibleAddresses = (spec: SnatSpec, gateway: GatewayWay | undefined): readonly string[] =>
+export const visibleAddresses = (spec: SnatSpec, gateway: ResolvedGateway | undefined): readonly string[] =>
   snatRule(spec, gateway?.nodeAddresses ?? gateway?.addresses ?? []).addresses;
 
 /** The address that a peer sees of a pod; `undefined` if the rule is not about this peer. */

@@ -20,8 +20,8 @@ export const stretchOf: Derivation<Inputs, { readonly vni?: number; readonly fin
     const features = world.get('Database', 'northbound')?.features;
     // Unknown is not absent: what is in effect stays.
     if (!features || !world.derive(subnetNetwork, name)) return subnet.vniInForce === vni ? { vni } : {};
-    const refusal = (reason: Finding['reason'], cause: string, cure: string) => ({
-      finding: { reason, message: `${cause} The pods work, but the Subnet is not stretched. ${cure}` },
+    const refusal = (reason: Finding['reason'], cause: string, fix: string) => ({
+      finding: { reason, message: `${cause} The pods work, but the Subnet is not stretched. ${fix}` },
     });
     if (!features.includes('evpn'))
       return refusal('Unsupported', 'This OVN has no EVPN.', `Upgrade to ${northboundFeatures.evpn}, or remove evpn.`);

@@ -78,11 +78,11 @@ export const flowExportsOfNode: Derivation<Inputs, readonly NodeFlowExport[]> = 
 export function missingVpcs(world: World<Inputs>, { vpcs = [] }: FlowExportSpec): Finding | undefined {
   const missing = vpcs.filter((name) => !world.get('Vpc', name));
   if (missing.length === 0) return undefined;
-  const [subject, cure] = missing.length === 1 ? ['Vpc', 'Create it'] : ['Vpcs', 'Create them'];
+  const [subject, fix] = missing.length === 1 ? ['Vpc', 'Create it'] : ['Vpcs', 'Create them'];
   const others = missing.length === vpcs.length ? 'Nothing is exported' : 'The other Vpcs are exported';
   return {
     reason: 'RefNotFound',
     refs: missing.map((name) => `Vpc/${name}` as const),
-    message: `${subject} ${missing.join(', ')} not found. ${others}. ${cure}, or correct spec.vpcs: kubectl get vpc`,
+    message: `${subject} ${missing.join(', ')} not found. ${others}. ${fix}, or correct spec.vpcs: kubectl get vpc`,
   };
 }

@@ -3,41 +3,50 @@ import type { Inputs } from '../../model/facts.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Family, formatAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
-import { type GatewayWay, gatewayWay } from './gateways.ts';
+import { type ResolvedGateway, resolvedGateway } from './gateways.ts';
 
 /** The accepted ones of these Gateways that are in a Vpc, by name. */
-export function waysOf(world: World<Inputs>, vpc: string, names: readonly string[]): readonly GatewayWay[] {
-  return byName(names.flatMap((name) => world.derive(gatewayWay, name) ?? []).filter((way) => way.vpc === vpc));
+export function resolvedGateways(
+  world: World<Inputs>,
+  vpc: string,
+  names: readonly string[],
+): readonly ResolvedGateway[] {
+  return byName(
+    names.flatMap((name) => world.derive(resolvedGateway, name) ?? []).filter((gateway) => gateway.vpc === vpc),
+  );
 }
 
 /**
  * The Gateways that share the traffic: of the ready ones those with the smallest priority. One whose next hops are all
  * down only carries it when the others are no better.
  */
-export function carriersOf(ways: readonly GatewayWay[]): readonly GatewayWay[] {
-  const active = ways.filter((way) => way.ready);
-  const ready = active.some((way) => way.connected) ? active.filter((way) => way.connected) : active;
+export function carriersOf(gateways: readonly ResolvedGateway[]): readonly ResolvedGateway[] {
+  const active = gateways.filter((gateway) => gateway.ready);
+  const ready = active.some((gateway) => gateway.connected) ? active.filter((gateway) => gateway.connected) : active;
   const best = Math.min(...ready.map(({ priority }) => priority));
   return ready.filter(({ priority }) => priority === best);
 }
 
 /** Gateways in the order in which they are written. */
-export const byName = (ways: readonly GatewayWay[]): readonly GatewayWay[] =>
-  [...ways].sort((a, b) => (a.name < b.name ? -1 : 1));
+export const byName = (gateways: readonly ResolvedGateway[]): readonly ResolvedGateway[] =>
+  [...gateways].sort((a, b) => (a.name < b.name ? -1 : 1));
 
 /**
  * Where packets of a family go: the ends of the transit links at the routers of the Gateways that carry them. A carrier whose next hops of this
  * family are all down leaves the family to the other carriers, or else to the Gateways that may take over.
  */
 export function nexthopsOf(
-  { carriers, gateways }: { readonly carriers: readonly GatewayWay[]; readonly gateways: readonly GatewayWay[] },
+  {
+    carriers,
+    gateways,
+  }: { readonly carriers: readonly ResolvedGateway[]; readonly gateways: readonly ResolvedGateway[] },
   family: Family,
 ): readonly string[] {
-  const has = ({ transit }: GatewayWay): boolean => transit.some((link) => link.family === family);
-  const works = (way: GatewayWay): boolean => has(way) && !way.silent.includes(family);
+  const has = ({ transit }: ResolvedGateway): boolean => transit.some((link) => link.family === family);
+  const works = (resolved: ResolvedGateway): boolean => has(resolved) && !resolved.silent.includes(family);
   const own = carriers.filter(has);
   const choices = own.length === 0 ? [] : [own.filter(works), carriersOf(gateways.filter(works)), own];
-  return (choices.find((ways) => ways.length > 0) ?? []).flatMap(({ transit }) =>
+  return (choices.find((candidates) => candidates.length > 0) ?? []).flatMap(({ transit }) =>
     transit.filter((link) => link.family === family).map(({ gateway }) => formatAddress(gateway)),
   );
 }
@@ -66,17 +75,17 @@ export function gatewayListFinding(world: World<Inputs>, list: GatewayList): Fin
     const finding = gatewayFinding(world, name, list);
     if (finding) return finding;
   }
-  const ways = waysOf(world, list.vpc, list.gateways);
-  const onNode = ways.find((way) => way.nodeAddresses);
+  const gateways = resolvedGateways(world, list.vpc, list.gateways);
+  const onNode = gateways.find((gateway) => gateway.nodeAddresses);
   if (onNode && (list.keepsSources || list.snatAddresses))
     return {
       reason: 'RefNotPermitted',
       refs: [`Gateway/${onNode.name}`],
       message: `Gateway ${onNode.name} (${list.field}) always applies SNAT to the address of its node. Remove ${list.keepsSources ? 'snat: Disabled or snatExceptions' : 'snatAddresses'}, or use a Gateway on an External Subnet.`,
     };
-  const strange = list.snatAddresses?.find((address) => !ways.some(({ addresses }) => addresses.includes(address)));
+  const strange = list.snatAddresses?.find((address) => !gateways.some(({ addresses }) => addresses.includes(address)));
   if (strange === undefined) return undefined;
-  const known = ways.flatMap(({ addresses }) => addresses).join(', ');
+  const known = gateways.flatMap(({ addresses }) => addresses).join(', ');
   return {
     reason: 'AddressNotOfGateway',
     value: strange,
@@ -104,7 +113,7 @@ function gatewayFinding(world: World<Inputs>, name: string, { field, vpc, inForc
       refs: [`Gateway/${name}`],
       message: `Gateway ${name} (${field}) is being deleted. Reference another one: kubectl get vgw`,
     };
-  if (!world.derive(gatewayWay, name))
+  if (!world.derive(resolvedGateway, name))
     return {
       reason: 'RefNotAccepted',
       refs: [`Gateway/${name}`],

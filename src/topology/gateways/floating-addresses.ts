@@ -23,7 +23,7 @@ import { ipReferences } from '../addressing/ip-references.ts';
 import { virtualPorts } from '../addressing/virtual-ips.ts';
 import { guestPodAmong, podsOf } from '../addressing/virtual-machines.ts';
 import { subnetNetwork } from '../subnets/subnets.ts';
-import { type GatewayWay, gatewayWay } from './gateways.ts';
+import { type ResolvedGateway, resolvedGateway } from './gateways.ts';
 
 /** The translation of one family. */
 export interface Translated {
@@ -35,14 +35,14 @@ export interface Translated {
 }
 
 /** What a floating address does now. */
-export type FloatingWay =
+export type ResolvedFloatingIP =
   /** It leads to an interface. */
   | {
       readonly state: 'leads';
       /** The IP of the interface, by its key. */
       readonly ip: string;
       readonly vpc: string;
-      readonly gateway: GatewayWay;
+      readonly gateway: ResolvedGateway;
       readonly translations: readonly Translated[];
       /** The interface and the Gateway have a family that the floating address lacks. */
       readonly isPartial: boolean;
@@ -55,8 +55,8 @@ export type FloatingWay =
   | { readonly state: 'unresolved'; readonly finding: Finding | undefined };
 
 /** What a floating address does, by the key of its IP. */
-export const floatingWay: Derivation<Inputs, FloatingWay> = {
-  name: 'floatingWay',
+export const resolvedFloatingIP: Derivation<Inputs, ResolvedFloatingIP> = {
+  name: 'resolvedFloatingIP',
   compute(world, key) {
     const ip = world.get('IP', key);
     const outside = ip && world.derive(subnetNetwork, ip.spec.subnet);
@@ -106,7 +106,7 @@ const hasGateways: Derivation<Inputs, boolean> = {
 };
 
 /** A floating address that leads to an interface, with the key of its IP. */
-export type LeadingIP = Extract<FloatingWay, { state: 'leads' }> & { readonly name: string };
+export type LeadingIP = Extract<ResolvedFloatingIP, { state: 'leads' }> & { readonly name: string };
 
 /** The floating addresses that lead to an interface, by the key of its IP. */
 export function floatingIPsOf(world: World<Inputs>, key: string): readonly LeadingIP[] {
@@ -116,8 +116,8 @@ export function floatingIPsOf(world: World<Inputs>, key: string): readonly Leadi
   if (!ip || vpc === undefined || !world.derive(hasGateways, vpc)) return [];
   const target = ip.spec.virtual ? targetKey('IP', ip.meta.namespace, ip.meta.name) : targetOf(ip);
   return world.list(floatingByTarget, target).flatMap((name) => {
-    const way = world.derive(floatingWay, name);
-    return way.state === 'leads' && way.ip === key ? { ...way, name } : [];
+    const floating = world.derive(resolvedFloatingIP, name);
+    return floating.state === 'leads' && floating.ip === key ? { ...floating, name } : [];
   });
 }
 
@@ -173,14 +173,14 @@ export function answeringGateway(
   vpcs: readonly string[],
   present: string | undefined,
   key: string,
-): GatewayWay | undefined {
+): ResolvedGateway | undefined {
   const all = world
     .list(gatewaysOfSubnet, subnet)
-    .flatMap((name) => world.derive(gatewayWay, name) ?? [])
+    .flatMap((name) => world.derive(resolvedGateway, name) ?? [])
     .filter(({ name, vpc }) => vpcs.includes(vpc) && !isWithdrawn(world, name));
   const staying = all.filter(({ name }) => !world.get('Gateway', name)?.meta.deleting);
   const candidates = staying.length > 0 ? staying : all;
-  const hash = ({ name }: GatewayWay) => nameHash(key, name);
+  const hash = ({ name }: ResolvedGateway) => nameHash(key, name);
   return (
     candidates.find(({ name }) => name === present) ??
     [...candidates].sort((a, b) => a.priority - b.priority || compare(hash(a), hash(b)))[0]

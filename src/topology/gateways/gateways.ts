@@ -47,8 +47,8 @@ export interface TransitFamily {
   readonly prefix: number;
 }
 
-/** An accepted Gateway, as a way out of its Vpc. */
-export interface GatewayWay {
+/** An accepted Gateway, with its addresses and its link to the Vpc. */
+export interface ResolvedGateway {
   readonly name: string;
   readonly vpc: string;
   /** The smaller number wins. */
@@ -72,11 +72,11 @@ export const isGatewayComplete = (world: World<Inputs>, name: string): boolean =
   !world.derive(gatewayFinding, name) && world.derive(gatewayAddresses, name).missing.length === 0;
 
 /**
- * A Gateway as a way out; `undefined` while it is not accepted, or its addresses are not known. One that waits for a further address, or whose
+ * The state of a Gateway; `undefined` while it is not accepted, or its addresses are not known. One that waits for a further address, or whose
  * edit is refused, goes on with the addresses that it has. Otherwise its floating addresses and Services would move to another one.
  */
-export const gatewayWay: Derivation<Inputs, GatewayWay | undefined> = {
-  name: 'gatewayWay',
+export const resolvedGateway: Derivation<Inputs, ResolvedGateway | undefined> = {
+  name: 'resolvedGateway',
   compute(world, name) {
     const gateway = world.get('Gateway', name);
     if (!gateway || world.derive(gatewayReferences, name)) return undefined;
@@ -101,7 +101,7 @@ export const gatewayWay: Derivation<Inputs, GatewayWay | undefined> = {
   },
 };
 
-function wayThroughNode(world: World<Inputs>, gateway: Inputs['Gateway']): GatewayWay | undefined {
+function wayThroughNode(world: World<Inputs>, gateway: Inputs['Gateway']): ResolvedGateway | undefined {
   const { name } = gateway.meta;
   const slot = transitSlot(world, gateway);
   const link = gatewayLinkNumber(world, name);
@@ -373,11 +373,11 @@ function lostToRival(world: World<Inputs>, gateway: Inputs['Gateway'], text: str
     : addressTaken(text, `gateways.subnetes.io ${first.meta.name}`);
 }
 
-function addressTaken(text: string, holder: string, cure = 'release this one'): Finding {
+function addressTaken(text: string, holder: string, fix = 'release this one'): Finding {
   return {
     reason: 'AddressTaken',
     value: text,
-    message: `Address ${text} is held by ${holder}. Choose another address, or ${cure}.`,
+    message: `Address ${text} is held by ${holder}. Choose another address, or ${fix}.`,
   };
 }
 

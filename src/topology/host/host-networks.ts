@@ -144,7 +144,7 @@ export function hostNetworkOverlap(
 export function hostNetworkFinding(
   world: World<Inputs>,
   wanted: readonly { readonly range: Range; readonly text: string }[],
-  cure = 'Choose another range, or recreate it in a Vpc without nodeAttachment',
+  fix = 'Choose another range, or recreate it in a Vpc without nodeAttachment',
 ): Finding | undefined {
   const overlap = hostNetworkOverlap(world, wanted);
   return overlap === undefined
@@ -152,7 +152,7 @@ export function hostNetworkFinding(
     : {
         reason: 'Overlap',
         value: wanted.find((each) => hostNetworkOverlap(world, [each]))?.text,
-        message: `${overlap}. ${cure}.`,
+        message: `${overlap}. ${fix}.`,
       };
 }
 
@@ -160,11 +160,11 @@ export function hostNetworkFinding(
  * What to say about ranges that stay in use although nodes use the same networks, because they were accepted earlier or are the Services'.
  * Empty when there is no overlap.
  */
-export function keptOverlap(world: World<Inputs>, cidrs: readonly string[], cure: string): string {
+export function keptOverlap(world: World<Inputs>, cidrs: readonly string[], fix: string): string {
   const wanted = cidrs.flatMap((text) => {
     const range = parseCidr(text);
     return range ? [{ range, text }] : [];
   });
   const overlap = hostNetworkOverlap(world, wanted);
-  return overlap === undefined ? '' : `${overlap}. Nodes that use this network have no route to it in the Vpc. ${cure}`;
+  return overlap === undefined ? '' : `${overlap}. Nodes that use this network have no route to it in the Vpc. ${fix}`;
 }

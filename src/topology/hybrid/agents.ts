@@ -4,7 +4,7 @@ import { type Annotations, type ForeignAgent, hybridAnnotations } from '../../mo
 import type { NodeFacts } from '../../model/kubernetes/kubernetes.ts';
 import { familyOf } from '../../net/address.ts';
 
-/** Where a node takes VXLAN, or what is wrong with its annotations, as the end of a sentence and the cure. */
+/** Where a node takes VXLAN, or what is wrong with its annotations, as the end of a sentence and the fix. */
 export type Announcement = { readonly address: string; readonly mac: string } | { readonly problem: string };
 
 /** The protocol of one agent. */

@@ -43,11 +43,11 @@ const sentence = (text: string): string => text[0]!.toUpperCase() + text.slice(1
 
 function noPodCidr(world: World<Inputs>, who: string, podCidr: string | undefined): Obstacle {
   const shared = formatCidr(world.derive(sharedRange, '')!);
-  const cure = `Run kube-controller-manager with --allocate-node-cidrs and --cluster-cidr=${shared}`;
+  const fix = `Run kube-controller-manager with --allocate-node-cidrs and --cluster-cidr=${shared}`;
   const message =
     podCidr === undefined
-      ? `${sentence(who)} has no IPv4 podCIDR. ${cure}.`
-      : `The podCIDR ${podCidr} of ${who} is not inside ${shared}, the range of the shared Subnet. Widen that Subnet, or: ${cure}, and register the node again.`;
+      ? `${sentence(who)} has no IPv4 podCIDR. ${fix}.`
+      : `The podCIDR ${podCidr} of ${who} is not inside ${shared}, the range of the shared Subnet. Widen that Subnet, or: ${fix}, and register the node again.`;
   return { reason: 'NoPodCIDR', message };
 }
 

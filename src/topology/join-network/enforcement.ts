@@ -7,8 +7,8 @@ import type { Inputs } from '../../model/facts.ts';
 import { type Address, formatAddress, parseAddress } from '../../net/address.ts';
 import type { Cidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasNodePorts, joinCidrsOf } from './join-network.ts';
-import { nodePortsIn } from './node-addresses.ts';
+import { isAttachedToNodes, joinCidrsOf } from './join-network.ts';
+import { joinPortsIn } from './node-addresses.ts';
 
 /** Whether the NetworkConfig asks for the strict verdict. */
 export const wantsStrict: Derivation<Inputs, boolean> = {
@@ -32,7 +32,7 @@ export const leavesRoom = (ranges: readonly Cidr[], { family, value }: Address):
   ranges.every((range) => range.family !== family || value + sizeOf(range) < range.last);
 
 /**
- * For the controller: the ranges behind which nodes hide what they forward into a Vpc. There are none under the legacy verdict, nor while a node
+ * For the controller: the ranges that nodes use for SNAT of what they forward into a Vpc. There are none under the legacy verdict, nor while a node
  * has its own address there. Agents read them from the Vpc's status.
  */
 export const forwardedRanges: Derivation<Inputs, readonly Cidr[]> = {
@@ -41,18 +41,18 @@ export const forwardedRanges: Derivation<Inputs, readonly Cidr[]> = {
     const join = world.derive(wantsStrict, '') ? joinCidrsOf(world, vpc) : [];
     if (join.length === 0 || join.some((cidr) => sizeOf(cidr) < 8n)) return [];
     const ranges = join.map((cidr) => ({ ...cidr, first: cidr.first + sizeOf(cidr) / 2n, prefix: cidr.prefix + 1 }));
-    const taken = world.derive(nodePortsIn, vpc).flatMap(({ addresses }) => addresses);
+    const taken = world.derive(joinPortsIn, vpc).flatMap(({ addresses }) => addresses);
     return taken.every((address) => leavesRoom(ranges, address)) ? ranges : [];
   },
 };
 
 /** Whether a Vpc is attached to the nodes and has the strict verdict. */
-export const hasStrictDoors = (world: World<Inputs>, vpc: string): boolean =>
+export const hasStrictEntryPoints = (world: World<Inputs>, vpc: string): boolean =>
   world.derive(forwardedRanges, vpc).length > 0;
 
 /** Whether the policies of a Vpc have the strict verdict. */
 export const isStrictIn = (world: World<Inputs>, vpc: string): boolean =>
-  world.derive(wantsStrict, '') && (hasStrictDoors(world, vpc) || !world.derive(hasNodePorts, vpc));
+  world.derive(wantsStrict, '') && (hasStrictEntryPoints(world, vpc) || !world.derive(isAttachedToNodes, vpc));
 
 /** The address from which a node forwards, by its own in the join network; `undefined` without a range of that family. */
 export function forwardingAddress(ranges: readonly Cidr[], own: string): string | undefined {

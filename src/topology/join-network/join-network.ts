@@ -96,7 +96,7 @@ function entryFinding(
   const nodes = [...join, ...subnets];
   const clash = firstClash(world, { kind: 'Vpc', router: { vpc, wants: [...join, ...brought] }, nodes });
   return (
-    refusalFor(clash, cureFor(clash?.want, [...installation, ...subnets, ...attached])) ??
+    refusalFor(clash, fixFor(clash?.want, [...installation, ...subnets, ...attached])) ??
     // Nodes may be on the physical network of an External Subnet.
     hostNetworkFinding(
       world,
@@ -106,7 +106,7 @@ function entryFinding(
   );
 }
 
-const cureFor = (want: Claim | undefined, taken: readonly Claim[]): string =>
+const fixFor = (want: Claim | undefined, taken: readonly Claim[]): string =>
   want?.use === 'join'
     ? `Set spec.nodeAttachment.cidrs of this Vpc to a free range${exampleBeside(taken)}`
     : 'Remove spec.nodeAttachment';
@@ -114,7 +114,7 @@ const cureFor = (want: Claim | undefined, taken: readonly Claim[]): string =>
 /** The finding if a Vpc overlaps one that goes before it. */
 function overlapWithEarlier(wanted: readonly Claim[], taken: readonly HeldClaim[]): Finding | undefined {
   const clash = clashAmong(wanted, taken);
-  return refusalFor(clash, cureFor(clash?.want, taken));
+  return refusalFor(clash, fixFor(clash?.want, taken));
 }
 
 /** The join networks that are accepted now, whether or not a status says so yet. */
@@ -141,8 +141,8 @@ export const isAttached: Derivation<Inputs, boolean> = {
 };
 
 /** Whether the nodes have ports in a Vpc: it is attached, or was and is held now, and what runs is not torn down. */
-export const hasNodePorts: Derivation<Inputs, boolean> = {
-  name: 'hasNodePorts',
+export const isAttachedToNodes: Derivation<Inputs, boolean> = {
+  name: 'isAttachedToNodes',
   compute(world, name) {
     const vpc = world.get('Vpc', name);
     return world.derive(isAttached, name) || (vpc?.spec.nodeAttachment !== undefined && holdsJoinNetwork(vpc));
@@ -151,7 +151,7 @@ export const hasNodePorts: Derivation<Inputs, boolean> = {
 
 /** The CIDRs of Services in text, in a Vpc with nodeAttachment; none in others, where pods may have such addresses. */
 export const serviceCidrsIn = (world: World<Inputs>, vpc: string): readonly string[] =>
-  world.derive(hasNodePorts, vpc) ? (configOf(world)?.spec.serviceCidrs ?? []) : [];
+  world.derive(isAttachedToNodes, vpc) ? (configOf(world)?.spec.serviceCidrs ?? []) : [];
 
 /** Why one Vpc is not accepted. */
 export const vpcFinding: Derivation<Inputs, Finding | undefined> = {
@@ -171,7 +171,7 @@ export const vpcObstacle: Derivation<Inputs, Finding | undefined> = {
 
 /** The ranges of a Vpc's join network; none while the nodes have no ports there. */
 export function joinCidrsOf(world: World<Inputs>, name: string): readonly Cidr[] {
-  const vpc = world.derive(hasNodePorts, name) ? world.get('Vpc', name) : undefined;
+  const vpc = world.derive(isAttachedToNodes, name) ? world.get('Vpc', name) : undefined;
   return (vpc && joinNetworkOf(world, vpc)?.cidrs) ?? [];
 }
 
@@ -197,7 +197,7 @@ function attachedInOrder(world: World<Inputs>): readonly Inputs['Vpc'][] {
     .sort((a, b) => Number(holdsJoinNetwork(b)) - Number(holdsJoinNetwork(a)) || precedes(a, b));
 }
 
-/** An empty nodeAttachment has the interface and the join network of the first one, so the message names both cures. */
+/** An empty nodeAttachment has the interface and the join network of the first one, so the message names both fixes. */
 function interfaceConflict(
   interfaces: ReadonlyMap<string, string>,
   networkInterface: string,

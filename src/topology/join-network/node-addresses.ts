@@ -4,19 +4,19 @@ import type { Inputs } from '../../model/facts.ts';
 import { compare } from '../../model/precedence.ts';
 import { type Address, formatAddress, parseAddress } from '../../net/address.ts';
 import type { Derivation } from '../../store/store.ts';
-import { hasNodePorts } from './join-network.ts';
+import { isAttachedToNodes } from './join-network.ts';
 
 /** A node's port in a Vpc. */
-export interface NodePort {
+export interface JoinPort {
   readonly node: string;
   readonly addresses: readonly Address[];
 }
 
 /** The ports of all nodes in a Vpc, by node; none without nodeAttachment. */
-export const nodePortsIn: Derivation<Inputs, readonly NodePort[]> = {
-  name: 'nodePortsIn',
+export const joinPortsIn: Derivation<Inputs, readonly JoinPort[]> = {
+  name: 'joinPortsIn',
   compute: (world, vpc) =>
-    world.derive(hasNodePorts, vpc)
+    world.derive(isAttachedToNodes, vpc)
       ? world
           .all('Node')
           .map((node) => ({ node, addresses: world.derive(portAddresses, node, vpc) }))

@@ -10,8 +10,8 @@ import { entriesOf, serviceLists } from '../../model/service-entries.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { numbersOf } from '../claims/numbers.ts';
 
-/** How many cables fit into their network: a /30 each. */
-const mostCables = 4096;
+/** How many veth pairs fit into their network: a /30 each. */
+const mostVeths = 4096;
 
 /** A Vpc may need a service link for the probes of a migrating machine. */
 const migratesMachines: Derivation<Inputs, boolean> = {
@@ -44,7 +44,7 @@ const nodeLinkNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
       .all('Vpc')
       .flatMap((name) => world.get('Vpc', name) ?? [])
       .sort(byAge);
-    return numbersOf(mostCables, (name) => createHash('sha256').update(name).digest().readUInt32BE(0), [
+    return numbersOf(mostVeths, (name) => createHash('sha256').update(name).digest().readUInt32BE(0), [
       ...vpcs,
       ...vpcs
         .filter(({ meta, spec }) => listsOwnServices(spec) || world.derive(migratesMachines, meta.name))

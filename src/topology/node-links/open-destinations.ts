@@ -14,7 +14,7 @@ import { asNetwork } from '../../net/text.ts';
 import { relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { serverAddresses, usedNetworks } from '../host/host-networks.ts';
-import { attachedVpcs, configOf, hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { attachedVpcs, configOf, isAttachedToNodes, joinCidrsOf } from '../join-network/join-network.ts';
 
 /** Destinations that are closed for one reason. */
 interface ClosedRanges {
@@ -98,7 +98,7 @@ const connectedRanges: Derivation<Inputs, readonly Cidr[]> = {
 
 /** The private ranges that a Vpc does not list. An attached Vpc reaches all of them through its nodes anyway. */
 function unlistedRanges(world: World<Inputs>, vpc: string): readonly Cidr[] {
-  if (world.derive(hasNodePorts, vpc)) return [];
+  if (world.derive(isAttachedToNodes, vpc)) return [];
   const allowed = parseCidrs(world.get('Vpc', vpc)?.spec.allowedPrivateCidrs);
   return [...privateRanges, ...world.derive(connectedRanges, '')].flatMap((range) => without(range, allowed));
 }
@@ -133,4 +133,5 @@ const DEFAULT_CONNECTIONS = 16_384;
 
 /** How many connections a node forwards for a Vpc in one direction; `undefined` means no limit. */
 export const connectionLimitOf = (world: World<Inputs>, vpc: string): number | undefined =>
-  world.get('Vpc', vpc)?.spec.connectionsPerNode ?? (world.derive(hasNodePorts, vpc) ? undefined : DEFAULT_CONNECTIONS);
+  world.get('Vpc', vpc)?.spec.connectionsPerNode ??
+  (world.derive(isAttachedToNodes, vpc) ? undefined : DEFAULT_CONNECTIONS);

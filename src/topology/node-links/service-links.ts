@@ -16,7 +16,7 @@ import { clientAliasRanges, internalRanges } from '../../net/internal-ranges.ts'
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { numbersOf } from '../claims/numbers.ts';
-import { hasNodePorts } from '../join-network/join-network.ts';
+import { isAttachedToNodes } from '../join-network/join-network.ts';
 import { remoteProbers } from '../migrations/migration-probes.ts';
 import { listsOwnServices } from './node-link-numbers.ts';
 import { listedClients } from './shared-clients.ts';
@@ -32,7 +32,7 @@ export const hasServiceLink: Derivation<Inputs, boolean> = {
   name: 'hasServiceLink',
   compute: (world, vpc) =>
     hasFeature(world, 'servicesForNodes') &&
-    !world.derive(hasNodePorts, vpc) &&
+    !world.derive(isAttachedToNodes, vpc) &&
     (listsServices(world, vpc) || world.derive(remoteProbers, vpc).length > 0),
 };
 

@@ -5,7 +5,7 @@ import type { Finding } from '../../model/verdict.ts';
 import { formatCidr, overlaps, parseCidrs } from '../../net/cidr.ts';
 import type { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import type { World } from '../../store/store.ts';
-import { cureOf, type Known, obstacle } from './ranges.ts';
+import { fixOf, type Known, obstacle } from './ranges.ts';
 
 /** What a direction is made of. */
 interface DirectionOptions {
@@ -91,7 +91,7 @@ export class Direction {
       reason: 'Overlap',
       refs: [`Vpc/${from}`],
       value: formatCidr(offer.range),
-      message: `${formatCidr(offer.range)} of ${offer.holder} overlaps ${formatCidr(other.range)} of ${other.holder}${where}. ${cureOf(offer)}`,
+      message: `${formatCidr(offer.range)} of ${offer.holder} overlaps ${formatCidr(other.range)} of ${other.holder}${where}. ${fixOf(offer)}`,
     };
   }
 }

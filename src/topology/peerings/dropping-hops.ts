@@ -21,10 +21,10 @@ function firstDropping(world: World<Inputs>, vpc: string, routes: readonly Route
       const ip = key === undefined ? undefined : world.get('IP', key);
       // Routers and Gateways have IPs too.
       if (!ip || (ip.made && ip.spec.target?.kind !== 'Pod') || (forwarding && mayForward(ip))) continue;
-      const cure = forwarding
+      const fix = forwarding
         ? 'Create an IP with this address for the pod or machine that forwards'
         : `Vpc ${vpc} needs a static route by destination with this next hop and forwarding: true`;
-      return `Next hop ${hop} of route ${name} drops packets that are not addressed to it. ${cure}.`;
+      return `Next hop ${hop} of route ${name} drops packets that are not addressed to it. ${fix}.`;
     }
   return '';
 }

@@ -9,7 +9,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { gatewayClaims, holdsInVpc } from '../claims/held.ts';
 import { type Claims, describeClash, firstClash } from '../claims/ranges.ts';
 import { hostNetworkOverlap } from '../host/host-networks.ts';
-import { hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { isAttachedToNodes, joinCidrsOf } from '../join-network/join-network.ts';
 import { decidedClaims } from '../subnets/decided-claims.ts';
 import { acceptedSubnetsOf, subnetNetwork } from '../subnets/subnets.ts';
 
@@ -78,7 +78,7 @@ export function offered(world: World<Inputs>, vpc: string, cidrs: readonly strin
  */
 export function obstacle(world: World<Inputs>, vpc: string, offer: Known): Finding | undefined {
   const { range, holder, physical } = offer;
-  const cure = cureOf(offer);
+  const fix = fixOf(offer);
   // The peering takes only packets for pods there, so it displaces no other way to a physical network.
   if (physical !== undefined) return undefined;
   const text = formatCidr(range);
@@ -89,7 +89,7 @@ export function obstacle(world: World<Inputs>, vpc: string, offer: Known): Findi
     return {
       reason: 'Overlap',
       refs: [`Vpc/${vpc}`],
-      message: `${text} of ${holder} is the destination of static route ${route.name} of Vpc ${vpc}. ${cure}`,
+      message: `${text} of ${holder} is the destination of static route ${route.name} of Vpc ${vpc}. ${fix}`,
     };
   // A Gateway that arrives together with the peering goes first.
   const decided: Claims = (table, use) =>
@@ -106,21 +106,20 @@ export function obstacle(world: World<Inputs>, vpc: string, offer: Known): Findi
     const message = `Vpc ${vpc} already routes ${clash.held.text} for platformAccess of Vpc ${clash.held.vpc}, so it can't reach ${text} of ${holder} through a peering. Remove that platformAccess, or leave the range out of the VpcPeering.`;
     return { reason: 'Overlap', refs: [`Vpc/${vpc}`], value: text, message };
   }
-  if (clash)
-    return { reason: 'Overlap', refs: [`Vpc/${vpc}`], value: text, message: `${describeClash(clash)} ${cure}` };
-  if (!world.derive(hasNodePorts, vpc)) return undefined;
+  if (clash) return { reason: 'Overlap', refs: [`Vpc/${vpc}`], value: text, message: `${describeClash(clash)} ${fix}` };
+  if (!world.derive(isAttachedToNodes, vpc)) return undefined;
   const used = hostNetworkOverlap(world, [{ range, text: `${text} of ${holder}` }]);
   return used === undefined
     ? undefined
     : {
         reason: 'Overlap',
         refs: [`Vpc/${vpc}`],
-        message: `${used}, and Vpc ${vpc} reaches it through the nodes. ${cure}`,
+        message: `${used}, and Vpc ${vpc} reaches it through the nodes. ${fix}`,
       };
 }
 
 /** The ranges of a Subnet that is in use can only grow. */
-export const cureOf = ({ isRemote }: Known): string =>
+export const fixOf = ({ isRemote }: Known): string =>
   isRemote
     ? 'Write ranges into peerCidrs that this Vpc does not use: addresses are not translated between clusters.'
     : 'Replace a Subnet by one with another range, or leave this one out with cidrs or peerCidrs.';

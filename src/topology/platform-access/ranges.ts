@@ -14,7 +14,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { claimsOf, heldInRouter, holdsRanges } from '../claims/held.ts';
 import { clashAmong, describeClash, firstClash } from '../claims/ranges.ts';
 import { hostNetworkOverlap } from '../host/host-networks.ts';
-import { hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { isAttachedToNodes, joinCidrsOf } from '../join-network/join-network.ts';
 import { subnetNetwork } from '../subnets/subnets.ts';
 
 /** The ranges that a Subnet has. It keeps them while an edit is refused. */
@@ -68,7 +68,7 @@ const overlappingSubnets: Derivation<Inputs, ReadonlyMap<string, string>> = {
 const installationObstacle: Derivation<Inputs, Finding | undefined> = {
   name: 'platformObstacle',
   compute(world) {
-    if (!world.derive(hasNodePorts, defaultName))
+    if (!world.derive(isAttachedToNodes, defaultName))
       return {
         reason: 'NotAttached',
         refs: [`Vpc/${defaultName}`],

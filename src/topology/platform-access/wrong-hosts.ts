@@ -5,7 +5,7 @@ import { hasFeature } from '../../model/role.ts';
 import { type Cidr, formatCidr, overlaps, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hostNetworkOverlap } from '../host/host-networks.ts';
-import { attachedVpcs, hasNodePorts, joinCidrsOf, serviceCidrsIn } from '../join-network/join-network.ts';
+import { attachedVpcs, isAttachedToNodes, joinCidrsOf, serviceCidrsIn } from '../join-network/join-network.ts';
 import { subnetRangesOf } from './ranges.ts';
 
 /** The ranges of pods and Services to which nodes have a route. */
@@ -31,7 +31,7 @@ export function wrongHostWarning(
   further: readonly Cidr[] = [],
 ): string {
   const vpc = world.get('Vpc', spec.vpc ?? '');
-  if (!vpc || world.derive(hasNodePorts, vpc.meta.name) || spec.physical || !hasFeature(world, 'mainInterface'))
+  if (!vpc || world.derive(isAttachedToNodes, vpc.meta.name) || spec.physical || !hasFeature(world, 'mainInterface'))
     return '';
   for (const range of parseCidrs(spec.cidrs)) {
     const text = formatCidr(range);

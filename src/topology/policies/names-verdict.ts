@@ -86,7 +86,7 @@ const nodesWithSeparateCache: Derivation<Inputs, readonly string[]> = {
 
 const agentLog = 'kubectl -n subnetes-system logs -l app.kubernetes.io/component=agent';
 
-/** What Vpcs lack whose pods don't use the DNS server, and the cure. */
+/** What Vpcs lack whose pods don't use the DNS server, and the fix. */
 export const withoutDns = (vpcs: readonly string[], service: string): string =>
   `domain names allow nothing in Vpc ${some(vpcs)}: pods there don't use the DNS server. Add Service ${service} to clusterServices of the Vpc.`;
 

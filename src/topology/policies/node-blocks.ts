@@ -1,6 +1,6 @@
 /**
  * What the address blocks of a rule mean under the strict verdict. In each family a node is one thing: a block has all its addresses if it has
- * one of them and excepts none. The clients that nodes hide are one thing too, so that it does not matter which node they ask.
+ * one of them and excepts none. The clients that get SNAT on nodes are one thing too, so that it does not matter which node they ask.
  *
  * With `policyRanges: Exact`, a node's address in the join network identifies the node only in a range that lies inside that network.
  */
@@ -22,8 +22,8 @@ import { internalRanges } from '../../net/internal-ranges.ts';
 import { parseLooseCidr } from '../../net/loose.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { forwardedRanges, type RangeMode, rangeMode } from '../join-network/enforcement.ts';
-import { hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
-import { nodePortsIn } from '../join-network/node-addresses.ts';
+import { isAttachedToNodes, joinCidrsOf } from '../join-network/join-network.ts';
+import { joinPortsIn } from '../join-network/node-addresses.ts';
 import { serviceLinkPorts } from '../node-links/service-links.ts';
 
 /** Networks of any family that a rule names. */
@@ -66,9 +66,9 @@ export const nodesInVpc: Derivation<Inputs, readonly NodeInVpc[], [vpc: string, 
   compute(world, vpc, family) {
     const ofFamily = (addresses: readonly (Address | undefined)[]): readonly Address[] =>
       addresses.flatMap((address) => (address?.family === family ? address : []));
-    const ports = new Map(world.derive(nodePortsIn, vpc).map(({ node, addresses }) => [node, addresses]));
+    const ports = new Map(world.derive(joinPortsIn, vpc).map(({ node, addresses }) => [node, addresses]));
     const links = world.derive(serviceLinkPorts, vpc);
-    const isAttached = world.derive(hasNodePorts, vpc);
+    const isAttached = world.derive(isAttachedToNodes, vpc);
     const join = isAttached
       ? joinCidrsOf(world, vpc).find((cidr) => cidr.family === family)
       : parseCidr(internalRanges.serviceLink[family]);
@@ -127,7 +127,7 @@ const networksOfBlocks: Derivation<
 > = {
   name: 'networksOfBlocks',
   compute(world, vpc, direction, family, json, mode) {
-    const blocks = (JSON.parseCidrs(json) as BlockTexts).map(([networks, except, denies]) => ({
+    const blocks = (JSON.parse(json) as BlockTexts).map(([networks, except, denies]) => ({
       networks: parseCidrs(networks),
       except: parseCidrs(except),
       denies,
@@ -153,7 +153,7 @@ const networksOfBlocks: Derivation<
 };
 
 /**
- * A rule admits hidden clients if it has their whole range. So does one that admitted them under the legacy verdict: by a network with a node
+ * A rule admits clients with SNAT if it has their whole range. So does one that admitted them under the legacy verdict: by a network with a node
  * in it, or by the addresses of all nodes. The single addresses of some nodes mean only those nodes, which no rule could say otherwise.
  */
 function admitsForwarded(blocks: readonly Block[], nodes: readonly NodeInVpc[], range: Cidr, mode: RangeMode): boolean {

@@ -4,7 +4,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { type Address, parseAddress } from '../../net/address.ts';
 import { contains, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation } from '../../store/store.ts';
-import { type NodePort, nodePortsIn } from '../join-network/node-addresses.ts';
+import { type JoinPort, joinPortsIn } from '../join-network/node-addresses.ts';
 import { serviceLinkPorts } from '../node-links/service-links.ts';
 
 /**
@@ -17,9 +17,9 @@ export const joinAddressesOfNodesIn: Derivation<Inputs, readonly Address[], [vpc
     const ranges = parseCidrs(texts.split(' '));
     const isIn = (address: Address): boolean => ranges.some((range) => contains(range, address));
     const linked = [...world.derive(serviceLinkPorts, vpc)].map(
-      ([node, { ipv4, ipv6 }]): NodePort => ({ node, addresses: [parseAddress(ipv4)!, parseAddress(ipv6)!] }),
+      ([node, { ipv4, ipv6 }]): JoinPort => ({ node, addresses: [parseAddress(ipv4)!, parseAddress(ipv6)!] }),
     );
-    return [...world.derive(nodePortsIn, vpc), ...linked].flatMap(({ node, addresses }) => {
+    return [...world.derive(joinPortsIn, vpc), ...linked].flatMap(({ node, addresses }) => {
       const known = (world.get('Node', node)?.internalAddresses ?? [])
         .flatMap((text) => parseAddress(text) ?? [])
         .filter(isIn);

@@ -11,12 +11,18 @@ import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { vpcsOfNamespace } from '../addressing/shares.ts';
 import { missedAttachments } from '../attachments/attachments.ts';
-import { hasStrictDoors } from '../join-network/enforcement.ts';
-import { configOf, hasNodePorts } from '../join-network/join-network.ts';
+import { hasStrictEntryPoints } from '../join-network/enforcement.ts';
+import { configOf, isAttachedToNodes } from '../join-network/join-network.ts';
 import { governingPolicies } from '../qos/qos.ts';
 import { canRemember } from '../services/affinity.ts';
 import { servedExternalIPs } from '../services/external-ips.ts';
-import { isExposedBy, isPastDoorLimit, MAX_NODE_DOORS, placeOfPod, privateVpcs } from '../services/node-doors.ts';
+import {
+  isExposedBy,
+  isPastEntryPointLimit,
+  MAX_NODE_DOORS,
+  placeOfPod,
+  privateVpcs,
+} from '../services/node-entry-points.ts';
 import { serviceRefusal } from '../services/role-refusal.ts';
 import { vpcsOfService } from '../services/service-vpcs.ts';
 import { endpointsOfService, isForwarded, isHinted, serviceRoutes } from '../services/services.ts';
@@ -41,12 +47,12 @@ export const isProtected = (world: World<Inputs>, pod: string): boolean =>
   world.derive(setsOfPod, pod).some(({ set }) => limits(world, set, 'ingress')) ||
   isolatedBy(world, pod, 'ingress').length > 0;
 
-const hasOpenDoors = (world: World<Inputs>, vpc: string): boolean =>
-  world.derive(hasNodePorts, vpc) && !hasStrictDoors(world, vpc);
+const hasOpenEntryPoints = (world: World<Inputs>, vpc: string): boolean =>
+  world.derive(isAttachedToNodes, vpc) && !hasStrictEntryPoints(world, vpc);
 
-const bypassed = (doors: string): Notice => ({
+const bypassed = (entryPoints: string): Notice => ({
   reason: 'PoliciesBypassed',
-  message: `Policies do not stop clients that use ${doors}, because they count as that node. Ask the cluster's admin to set spec.policyEnforcement: Strict in NetworkConfig default.`,
+  message: `Policies do not stop clients that use ${entryPoints}, because they count as that node. Ask the cluster's admin to set spec.policyEnforcement: Strict in NetworkConfig default.`,
 });
 
 /** The notices about a Service, by its key. */
@@ -60,14 +66,14 @@ export function serviceNotices(world: World<Inputs>, key: string): readonly Noti
   const vpcs = isExposed(world, service) ? world.derive(vpcsOfService, key) : [];
   const hasProtectedPod = (): boolean =>
     world.derive(endpointsOfService, key).some(({ pod }) => pod && isProtected(world, `${pod.namespace}/${pod.name}`));
-  if (vpcs.some((vpc) => hasOpenDoors(world, vpc)) && hasProtectedPod())
+  if (vpcs.some((vpc) => hasOpenEntryPoints(world, vpc)) && hasProtectedPod())
     notices.push(bypassed('this Service through the node of one of its pods'));
-  if (vpcs.some((vpc) => world.derive(isPastDoorLimit, key, vpc)))
+  if (vpcs.some((vpc) => world.derive(isPastEntryPointLimit, key, vpc)))
     notices.push({
       reason: 'TooManyNodePorts',
       message: `Pods that use the node ports of this Service count as clients outside in policies, because the cluster has more than ${MAX_NODE_DOORS} pairs of a node's address and a node port. Let pods use the ClusterIP, or set allocateLoadBalancerNodePorts: false on Services that need no node ports.`,
     });
-  if (vpcs.some((vpc) => isExposedBy(world, key, vpc)) && world.derive(isPastDoorLimit, key, privateVpcs))
+  if (vpcs.some((vpc) => isExposedBy(world, key, vpc)) && world.derive(isPastEntryPointLimit, key, privateVpcs))
     notices.push({
       reason: 'TooManyNodePorts',
       message: `Pods of the Vpc reach the node ports of this Service only at their own node, because the cluster has more than ${MAX_NODE_DOORS} pairs of a node's address and a node port. Let pods use the ClusterIP.`,
@@ -135,8 +141,8 @@ export function hostPortNotices(world: World<Inputs>, key: string): readonly Not
   const pod = world.get('HostPorts', key) && world.get('Pod', key);
   const vpc = pod && placeOfPod(world, pod)?.vpc;
   if (vpc === undefined) return [];
-  if (world.derive(hasNodePorts, vpc))
-    return hasOpenDoors(world, vpc) && isProtected(world, key)
+  if (world.derive(isAttachedToNodes, vpc))
+    return hasOpenEntryPoints(world, vpc) && isProtected(world, key)
       ? [bypassed('a hostPort of this pod and are hidden by its node')]
       : [];
   const message =
@@ -171,12 +177,12 @@ export function bandwidthNotices(world: World<Inputs>, key: string): readonly No
     metadata: { name: workload?.name ?? meta.name, namespace: meta.namespace },
     spec: { podSelector: { matchLabels }, ...Object.fromEntries(rates) },
   };
-  const cure = lasting.length > 0 ? 'Apply' : 'Label the pod limited=true, and apply';
+  const fix = lasting.length > 0 ? 'Apply' : 'Label the pod limited=true, and apply';
   const names = rates.map(([direction]) => bandwidthKeys[direction]).join(' and ');
   return [
     {
       reason: 'BandwidthIgnored',
-      message: `Nothing honours ${names}. ${cure} this instead: ${JSON.stringify(policy)}`,
+      message: `Nothing honours ${names}. ${fix} this instead: ${JSON.stringify(policy)}`,
     },
   ];
 }

@@ -70,9 +70,9 @@ function isBalanced(world: World<Inputs>, vpc: string, range: Cidr): boolean {
 }
 
 /** What to do about such a range. */
-export const serviceRangeCure =
+export const serviceRangeFix =
   "Rules apply after load balancing: select the Service's pods, or write the addresses of its endpoints.";
 
 /** The message about such a range. */
 export const serviceRangeMessage = ({ index, cidr }: RuleRange): string =>
-  `egress[${index}]: ${cidr} has addresses of Services, and the rule does not match their traffic. ${serviceRangeCure}`;
+  `egress[${index}]: ${cidr} has addresses of Services, and the rule does not match their traffic. ${serviceRangeFix}`;

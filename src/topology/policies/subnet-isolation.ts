@@ -6,7 +6,7 @@ import { type Address, parseAddress } from '../../net/address.ts';
 import { type Cidr, networkOfOne, overlaps, parseCidr, type Range } from '../../net/cidr.ts';
 import { hairpinAddresses, internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { isAttachedToNodes, joinCidrsOf } from '../join-network/join-network.ts';
 import { serviceLinkRanges } from '../node-links/service-links.ts';
 import { peersOf } from '../peerings/peerings.ts';
 import { platformSides } from '../platform-access/reach.ts';
@@ -24,7 +24,7 @@ export const allowedSources: Derivation<Inputs, readonly AllowedSource[]> = {
   name: 'allowedSources',
   compute(world, name) {
     const { vpc = '', families = [] } = world.derive(subnetNetwork, name) ?? {};
-    const nodes = world.derive(hasNodePorts, vpc)
+    const nodes = world.derive(isAttachedToNodes, vpc)
       ? joinCidrsOf(world, vpc)
       : [...Object.values(internalRanges.nodeLink), ...serviceLinkRanges(world, vpc)].map((text) => parseCidr(text)!);
     const own = families.flatMap(({ family, cidr }) => [cidr, networkOfOne(parseAddress(hairpinAddresses[family])!)]);

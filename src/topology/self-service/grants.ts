@@ -52,13 +52,13 @@ function choose(
 ): Cidr | Finding {
   const largest = largestFree(free, spec, family);
   if (!largest || largest.prefix > prefix) {
-    const cure =
+    const fix =
       largest && family === 'ipv4' && largest.prefix <= 29
         ? `The largest free range is a /${largest.prefix}. Ask for that, or ask`
         : 'Ask';
     return {
       reason: 'Exhausted',
-      message: `VpcClass ${meta.name} has no free /${prefix}. ${cure} the network admin for more ranges.`,
+      message: `VpcClass ${meta.name} has no free /${prefix}. ${fix} the network admin for more ranges.`,
     };
   }
   const fresh = released.length === 0 ? largest : largestFree(minus(free, parseCidrs(released)), spec, family);

@@ -80,8 +80,8 @@ export function forbiddenRange(
     const fits = spec.ranges.some(
       (each) => isWithin(text, each.cidr) && (cidr.family === 'ipv4' || cidr.prefix >= each.prefixLength),
     );
-    const cure = held ? `Write prefixLength: ${held.prefix} again` : 'Remove spec.allocated to get new ranges';
-    return fits ? undefined : refused(`VpcClass ${meta.name} does not give out ${text}. ${cure}.`);
+    const fix = held ? `Write prefixLength: ${held.prefix} again` : 'Remove spec.allocated to get new ranges';
+    return fits ? undefined : refused(`VpcClass ${meta.name} does not give out ${text}. ${fix}.`);
   }
   if (!spec.ownRanges) return refused(`VpcClass ${meta.name} permits no own ranges. Remove cidrs.`);
   if (!spec.ownRanges.some((each) => isWithin(text, each)))

@@ -33,10 +33,10 @@ const isUserspaceNode: Derivation<Inputs, boolean> = {
 };
 
 /** Where a load balancer is. */
-export type BalancerPlace = 'switch' | 'gateway';
+export type BalancerLocation = 'switch' | 'gateway';
 
 /** Whether a new client's first TCP connection survives. On a router it does with both datapaths since OVN 25.03. */
-export const canRemember = (world: World<Inputs>, place: BalancerPlace): boolean =>
+export const canRemember = (world: World<Inputs>, place: BalancerLocation): boolean =>
   (place === 'gateway' && world.get('Database', 'northbound')?.features?.includes('router-affinity') === true) ||
   world.derive(hasKernelDatapaths, '');
 
@@ -45,7 +45,7 @@ export function rememberedSeconds(
   world: World<Inputs>,
   { affinitySeconds }: ServiceFacts,
   protocol: Protocol,
-  place: BalancerPlace,
+  place: BalancerLocation,
 ): number | undefined {
   if (affinitySeconds === undefined || protocol !== 'TCP' || !canRemember(world, place)) return undefined;
   return Math.min(Math.max(affinitySeconds, MIN_OVN_SECONDS), MAX_OVN_SECONDS);

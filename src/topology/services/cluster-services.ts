@@ -13,7 +13,7 @@ import { internalRanges } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { freeAttachment } from '../join-network/attachment-advice.ts';
-import { configOf, hasNodePorts, serviceCidrsIn } from '../join-network/join-network.ts';
+import { configOf, isAttachedToNodes, serviceCidrsIn } from '../join-network/join-network.ts';
 import { acceptedSubnetsOf, subnetNetwork } from '../subnets/subnets.ts';
 import { dnsService, isAroundDns, usesDomainNames } from './dns-service.ts';
 import { listedServices } from './listed-services.ts';
@@ -127,7 +127,7 @@ function hidingSubnet(world: World<Inputs>, vpc: string, addresses: readonly str
 /** Whether a Vpc has a node link: for Services, or for the probes of its pods. */
 export const hasNodeLink: Derivation<Inputs, boolean> = {
   name: 'hasNodeLink',
-  compute: (world, vpc) => !world.derive(hasNodePorts, vpc) || world.derive(clusterServices, vpc).length > 0,
+  compute: (world, vpc) => !world.derive(isAttachedToNodes, vpc) || world.derive(clusterServices, vpc).length > 0,
 };
 
 /** The addresses of Services, as CIDRs in text, that lead nowhere in a Vpc unless one of its load balancers answers. */

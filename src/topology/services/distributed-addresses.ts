@@ -4,7 +4,7 @@
  */
 import type { Inputs } from '../../model/facts.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import type { FloatingWay } from '../gateways/floating-addresses.ts';
+import type { ResolvedFloatingIP } from '../gateways/floating-addresses.ts';
 import { connectedNodes, uplinksOfNode } from '../uplinks/provider-networks.ts';
 import { gatewayRoutes } from './gateway-endpoints.ts';
 import { servicesOfGateway } from './gateway-services.ts';
@@ -12,7 +12,7 @@ import { servicesOfGateway } from './gateway-services.ts';
 /** The node that translates a floating address by itself; `undefined` if the active node of its Gateway does. */
 export function translatingNode(
   world: World<Inputs>,
-  { ip, gateway }: Extract<FloatingWay, { readonly state: 'leads' }>,
+  { ip, gateway }: Extract<ResolvedFloatingIP, { readonly state: 'leads' }>,
 ): string | undefined {
   const spec = world.get('Gateway', gateway.name)?.spec;
   const { bound, spec: own } = world.get('IP', ip) ?? {};
@@ -22,7 +22,7 @@ export function translatingNode(
   const uplink = world.derive(uplinksOfNode, bound.node)?.find((each) => each.network === network);
   // A shared NIC hands only frames for the Gateways' MAC addresses to OVN.
   if (!uplink || uplink.shared || !connectedNodes(world, network).includes(bound.node)) return undefined;
-  // OVN can't tell the answers of such a pod from those of the Service: one of the two ways in would be silent.
+  // OVN can't tell the answers of such a pod from those of the Service: one of the two entry points would be silent.
   return world.derive(endpointsOfGateway, gateway.name).has(ip) ? undefined : bound.node;
 }
 

@@ -6,7 +6,7 @@ import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { ownNodes } from '../../model/own-nodes.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf, hasNodePorts } from '../join-network/join-network.ts';
+import { configOf, isAttachedToNodes } from '../join-network/join-network.ts';
 import { domainNames } from '../names/learned-addresses.ts';
 import { attachedVpcOf, endpointsOfService } from './services.ts';
 
@@ -32,7 +32,7 @@ export const usesDomainNames: Derivation<Inputs, boolean> = {
 export const isAroundDns: Derivation<Inputs, boolean, [vpc: string]> = {
   name: 'isAroundDns',
   compute(world, vpc) {
-    if (!world.derive(hasNodePorts, vpc)) return false;
+    if (!world.derive(isAttachedToNodes, vpc)) return false;
     const endpoints = world.derive(endpointsOfService, dnsService(world));
     // While the server has no endpoint, most pods keep their link.
     if (endpoints.length === 0) return vpc === defaultName;
@@ -65,7 +65,7 @@ const namesOfNode: Derivation<Inputs, 'none' | 'some' | undefined> = {
 };
 
 /**
- * The DSCP value by which OVN tells a node that a DNS query bypasses the agent. A node link hides the pod's address, and no mark of the kernel
+ * The DSCP value by which OVN tells a node that a DNS query bypasses the agent. A node link applies SNAT, and no mark of the kernel
  * leaves its namespace. The value is one for local use (RFC 2474, section 6).
  */
 export const bypassDscp = 0b000111;

@@ -20,7 +20,7 @@ import { addressesOf, isOfGateway } from '../addressing/ip.ts';
 import { describe } from '../addressing/ip-faults.ts';
 import { holderOfAddress, ipFinding, isSound, requestFinding } from '../addressing/ip-findings.ts';
 import { answeringGateway } from '../gateways/floating-addresses.ts';
-import { type GatewayWay, gatewayWay } from '../gateways/gateways.ts';
+import { type ResolvedGateway, resolvedGateway } from '../gateways/gateways.ts';
 import { externalHolderOf } from '../subnets/pool-overlap.ts';
 import { subnetNetwork } from '../subnets/subnets.ts';
 import { familiesOf, holds, isOurs, mayUsePools, permits } from './pool-selection.ts';
@@ -43,7 +43,7 @@ export type GatewayServing =
   | { readonly state: 'waiting' }
   | {
       readonly state: 'served';
-      readonly gateway: GatewayWay;
+      readonly gateway: ResolvedGateway;
       readonly subnet: string;
       /** The IP object of the address; absent for an address of the Gateway. */
       readonly ip: string | undefined;
@@ -145,7 +145,7 @@ function named(
     !ip.spec.virtual &&
     !ip.spec.target &&
     ip.meta.namespace === service.meta.namespace;
-  const gateway = isOfGateway(ip) ? world.derive(gatewayWay, ip.spec.target?.name ?? '') : undefined;
+  const gateway = isOfGateway(ip) ? world.derive(resolvedGateway, ip.spec.target?.name ?? '') : undefined;
   if (!isReserved && !(gateway && vpcs.includes(gateway.vpc)))
     return refused(
       'AddressTaken',
@@ -172,7 +172,7 @@ const bfdPort = 3784;
 function takesBfdPort(
   world: World<Inputs>,
   { ports }: ServiceFacts,
-  gateway: GatewayWay,
+  gateway: ResolvedGateway,
   address: string,
 ): GatewayServing | undefined {
   const speaks =

@@ -20,7 +20,7 @@ import { isWithin } from '../../net/cidr.ts';
 import { clientAliasRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { exposesServices } from '../egress/egress.ts';
-import { hasNodePorts } from '../join-network/join-network.ts';
+import { isAttachedToNodes } from '../join-network/join-network.ts';
 import { exposingNodes, hasServiceLink, sharesServices } from '../node-links/service-links.ts';
 import { acceptedSubnetsOf } from '../subnets/subnets.ts';
 import { listedBy } from './offers-in-status.ts';
@@ -85,11 +85,11 @@ function sharingObstacle(world: World<Inputs>, vpc: string): Finding | undefined
     return undefined;
   const field = world.get('Vpc', vpc)?.spec.sharedServices?.length ? 'sharedServices' : selectorFields.sharedServices;
   const refusal = (message: string): Finding => ({ reason: 'ServiceOutOfReach', message });
-  if (world.derive(hasNodePorts, vpc))
+  if (world.derive(isAttachedToNodes, vpc))
     return refusal(
       `${field} is for Vpcs without nodeAttachment. Remove it, and list the Services in clusterServices of the clients' Vpc.`,
     );
-  if (!world.derive(hasNodePorts, defaultName))
+  if (!world.derive(isAttachedToNodes, defaultName))
     return refusal(`${field} needs the Vpc default with a nodeAttachment. Create that Vpc, or remove ${field}.`);
   const overlapping = world
     .derive(acceptedSubnetsOf, vpc)
@@ -186,7 +186,7 @@ export function nodeReachOf(world: World<Inputs>, key: string): NodeReach | unde
   const homes = world.derive(vpcsOfService, key);
   const [vpc] = homes;
   const places = world.derive(placesOfService, key);
-  if (vpc === undefined || places.includes(outside) || homes.some((each) => world.derive(hasNodePorts, each)))
+  if (vpc === undefined || places.includes(outside) || homes.some((each) => world.derive(isAttachedToNodes, each)))
     return undefined;
   // A Service gets the condition with its first endpoint, and keeps it while its pods are replaced.
   if (places.length === 0 && !world.get('Service', key)?.nodeReach) return undefined;
@@ -194,7 +194,7 @@ export function nodeReachOf(world: World<Inputs>, key: string): NodeReach | unde
     return { reason: 'Offered', message: `Vpc ${vpc} offers this Service to the nodes, at its ClusterIP.` };
   const service = world.get('Service', key);
   const [namespace, name] = ((service && importOfService(service)) ?? key).split('/');
-  const cure = `ask the network admin to add {namespace: ${namespace}, name: ${name}} to spec.servicesForNodes of`;
+  const fix = `ask the network admin to add {namespace: ${namespace}, name: ${name}} to spec.servicesForNodes of`;
   const isPhysical = world.derive(endpointsOfService, key).some((endpoint) => isOnPhysicalNetwork(world, endpoint));
   const unless = isPhysical ? ' without their own route to its physical network' : '';
   const what =
@@ -206,7 +206,7 @@ export function nodeReachOf(world: World<Inputs>, key: string): NodeReach | unde
     reason: 'NotOffered',
     message:
       homes.length === 1
-        ? `${cause} Vpc ${vpc}, which has no nodeAttachment. If they must, ${cure} the Vpc.`
-        : `${cause} the Vpcs ${homes.join(', ')}, which have no nodeAttachment. If they must, run its pods in one Vpc, and ${cure} that Vpc.`,
+        ? `${cause} Vpc ${vpc}, which has no nodeAttachment. If they must, ${fix} the Vpc.`
+        : `${cause} the Vpcs ${homes.join(', ')}, which have no nodeAttachment. If they must, run its pods in one Vpc, and ${fix} that Vpc.`,
   };
 }

@@ -12,7 +12,7 @@ import { keyOf } from '../../model/meta.ts';
 import { everything, gaps, parseCidrs } from '../../net/cidr.ts';
 import { tenantSourceRanges } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
-import { hasNodePorts } from '../join-network/join-network.ts';
+import { isAttachedToNodes } from '../join-network/join-network.ts';
 import { exposingVpc } from './offers-in-status.ts';
 import { isOnGateway } from './on-gateway.ts';
 import { servingVpcs } from './service-vpcs.ts';
@@ -71,7 +71,7 @@ export function tenantAccess(
 /** A tenant may write any address into an EndpointSlice. With `externalIPs` it could then make the node forward it to a node or into another Vpc. */
 function isOfAttachedVpcs(world: World<Inputs>, { meta, nodeReach }: ServiceFacts): boolean {
   const vpcs = world.get('Namespace', meta.namespace) ? world.derive(servingVpcs, meta.namespace) : [];
-  return !nodeReach && vpcs.length > 0 && vpcs.every((vpc) => world.derive(hasNodePorts, vpc));
+  return !nodeReach && vpcs.length > 0 && vpcs.every((vpc) => world.derive(isAttachedToNodes, vpc));
 }
 
 /** Whether policies apply to the clients that a node forwards to these endpoints. Under the legacy verdict such clients pass as the node. */

@@ -9,7 +9,7 @@ import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { type Relay, recentRelaysKey, relayKey } from '../../model/relays.ts';
 import { familyOf } from '../../net/address.ts';
-import { cableOf } from '../../net/link-addresses.ts';
+import { vethOf } from '../../net/link-addresses.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { numbersOf } from '../claims/numbers.ts';
 import { listedBy, offeredBy } from './offers-in-status.ts';
@@ -92,7 +92,7 @@ export function throughRelays(
   route: ServiceRoute,
   link: number,
 ): ServiceRoute {
-  const address = cableOf(link).link[route.family];
+  const address = vethOf(link).link[route.family];
   const relayed = (backends: readonly Backend[]): readonly Backend[] =>
     backends.flatMap((backend) => {
       const relay = relays.get(relayKey({ ...backend, service, protocol: route.protocol }));

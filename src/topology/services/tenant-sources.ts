@@ -13,7 +13,7 @@ import { internalRanges, tenantSourceRanges } from '../../net/internal-ranges.ts
 import type { Derivation, World } from '../../store/store.ts';
 import { rangesUsedIn } from '../claims/own-ranges.ts';
 import { usedNetworks } from '../host/host-networks.ts';
-import { attachedVpcs, configOf, hasNodePorts, joinCidrsOf } from '../join-network/join-network.ts';
+import { attachedVpcs, configOf, isAttachedToNodes, joinCidrsOf } from '../join-network/join-network.ts';
 import { offeredBy } from './offers-in-status.ts';
 
 /** Whether nodes forward the pods of private Vpcs to the external addresses of Services. */
@@ -22,7 +22,9 @@ export const servesTenants: Derivation<Inputs, boolean> = {
   compute: (world) =>
     hasNewBehavior(world, 'publicServices') &&
     hasFeature(world, 'serviceProxy') &&
-    world.all('Vpc').some((vpc) => !world.derive(hasNodePorts, vpc) || world.get('Vpc', vpc)?.nodeGateways?.length),
+    world
+      .all('Vpc')
+      .some((vpc) => !world.derive(isAttachedToNodes, vpc) || world.get('Vpc', vpc)?.nodeGateways?.length),
 };
 
 const avoiding = (ranges: readonly Cidr[], used: readonly Cidr[]): readonly Cidr[] =>
@@ -45,7 +47,9 @@ export const tenantRangesOnNodes: Derivation<Inputs, readonly Cidr[]> = {
 
 /** The networks in which the nodes have their ports in a Vpc. */
 const linksOf = (world: World<Inputs>, vpc: string): readonly Cidr[] =>
-  world.derive(hasNodePorts, vpc) ? joinCidrsOf(world, vpc) : parseCidrs(Object.values(internalRanges.serviceLink));
+  world.derive(isAttachedToNodes, vpc)
+    ? joinCidrsOf(world, vpc)
+    : parseCidrs(Object.values(internalRanges.serviceLink));
 
 /** The ranges that a Vpc routes back to the nodes. A private Vpc has them only while it exposes a Service that needs them. */
 export const tenantRangesIn: Derivation<Inputs, readonly Cidr[], [vpc: string]> = {
@@ -55,7 +59,7 @@ export const tenantRangesIn: Derivation<Inputs, readonly Cidr[], [vpc: string]> 
       const service = world.get('Service', key);
       return service?.type === 'LoadBalancer' && service.externalLocal;
     };
-    if (!world.derive(hasNodePorts, vpc) && !offeredBy(world, vpc, 'exposedServices').some(needsThem)) return [];
+    if (!world.derive(isAttachedToNodes, vpc) && !offeredBy(world, vpc, 'exposedServices').some(needsThem)) return [];
     const ranges = world
       .derive(tenantRangesOnNodes, '')
       .filter(({ family }) => linksOf(world, vpc).some((link) => link.family === family));

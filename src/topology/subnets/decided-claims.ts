@@ -3,7 +3,7 @@ import type { Inputs } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
 import { reachedThroughNodes, subnetClaims } from '../claims/held.ts';
 import type { Claims } from '../claims/ranges.ts';
-import { attachedVpcs, decidedJoins, hasNodePorts } from '../join-network/join-network.ts';
+import { attachedVpcs, decidedJoins, isAttachedToNodes } from '../join-network/join-network.ts';
 import { acceptedSubnetsOf } from './subnets.ts';
 
 /** @param vpc whose router is meant; absent for an object that is in none */
@@ -16,6 +16,6 @@ export const decidedClaims =
         .flatMap((name) => subnetClaims(world.get('Subnet', name)!))
         .filter((claim) => claim.use === use);
     if (use === 'Services' || use === 'node')
-      return table === 'router' && world.derive(hasNodePorts, vpc) ? reachedThroughNodes(world, vpc, use) : [];
+      return table === 'router' && world.derive(isAttachedToNodes, vpc) ? reachedThroughNodes(world, vpc, use) : [];
     return decidedJoins(world, vpc)(table, use);
   };

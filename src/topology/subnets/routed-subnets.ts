@@ -26,10 +26,10 @@ export function routedFinding(
   attached: () => readonly HeldClaim[],
 ): Finding | undefined {
   const { physical, vpc } = subnet.spec;
-  const refusal = (lack: string, cure: string): Finding => ({
+  const refusal = (lack: string, fix: string): Finding => ({
     reason: 'NotOnRoutedNetwork',
     refs: [`ProviderNetwork/${physical?.providerNetwork}`],
-    message: `ProviderNetwork ${physical?.providerNetwork} is routed, so it has no ${lack}. ${cure}, or use a ProviderNetwork with NICs.`,
+    message: `ProviderNetwork ${physical?.providerNetwork} is routed, so it has no ${lack}. ${fix}, or use a ProviderNetwork with NICs.`,
   });
   if (isUnmanaged(subnet)) return refusal('pods', 'Remove physical');
   if (physical?.vlan !== undefined) return refusal('VLANs', 'Remove physical.vlan');

@@ -29,8 +29,8 @@ import {
   attachedVpcs,
   configOf,
   decidedJoins,
-  hasNodePorts,
   isAttached,
+  isAttachedToNodes,
   vpcObstacle,
 } from '../join-network/join-network.ts';
 import { foreignRanges } from './foreign-addresses.ts';
@@ -380,12 +380,12 @@ function defaultFinding(world: World<Inputs>, { meta, spec }: Inputs['Subnet']):
   const winners = world.derive(defaultSubnets, '');
   if (winners[0] === undefined || winners.includes(meta.name)) return undefined;
   const isBeside = world.get('Subnet', winners[0])?.spec.vpc === spec.vpc;
-  const cure = isBeside
+  const fix = isBeside
     ? `Write priority: ${freeDefaultPriority(world)} to use both, or remove default: true from this one.`
     : 'Remove default: true from this one, or from all those of the other Vpc.';
   return {
     reason: 'DefaultExists',
-    message: `subnets.subnetes.io ${winners[0]} is already the default Subnet. ${cure}`,
+    message: `subnets.subnetes.io ${winners[0]} is already the default Subnet. ${fix}`,
   };
 }
 
@@ -394,7 +394,7 @@ function attachmentFinding(world: World<Inputs>, { spec }: Inputs['Subnet']): Fi
   const vpc = spec.vpc === undefined ? undefined : world.get('Vpc', spec.vpc);
   if (spec.egress.mode !== 'Distributed' || !vpc) return undefined;
   const { name } = vpc.meta;
-  if (world.derive(hasNodePorts, name) || world.derive(vpcObstacle, name)) return undefined;
+  if (world.derive(isAttachedToNodes, name) || world.derive(vpcObstacle, name)) return undefined;
   if (vpc.spec.nodeAttachment)
     return {
       reason: 'NotAttached',

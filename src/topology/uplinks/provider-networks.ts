@@ -139,7 +139,7 @@ function cardOf(
  * Whether a ProviderNetwork already uses this NIC of the node. The condition Accepted can't tell, because it is about
  * all nodes.
  */
-function holds(own: NodeNetworkFacts | undefined, network: string, card: string): boolean {
+function holds(own: NodeNetworkFacts | undefined, network: string, nic: string): boolean {
   const said = own?.providerNetworks.find(({ name }) => name === network);
-  return said !== undefined && said.interface === card && said.state !== 'InterfaceInUse';
+  return said !== undefined && said.interface === nic && said.state !== 'InterfaceInUse';
 }

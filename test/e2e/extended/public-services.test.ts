@@ -243,7 +243,7 @@ describe('Services for the pods of a private Vpc', function () {
       service('hosts', 'ingress', who, { externalIPs: ofHosts, externalTrafficPolicy: 'Local' }),
       ...slicesTo('hosts', 'ingress', [...scene.addressesOf('n1'), 'n1']),
     );
-    await untilSource(ofHosts, Object.values(internalRanges.nodeCables), callers.slice(0, 1));
+    await untilSource(ofHosts, Object.values(internalRanges.nodeVeths), callers.slice(0, 1));
     await untilClosed(ofHosts, { pods: [scene.red] });
     assert.match(await trace(ofHosts[0]), /Dropped by node n2/);
   });

@@ -1,7 +1,7 @@
 // Shared and exposed Services while Services, endpoints, clients and nodes change. Both tenants have the ranges of the default Vpc.
 
 import assert from 'node:assert/strict';
-import { cableOf } from '../../../src/net/link-addresses.ts';
+import { vethOf } from '../../../src/net/link-addresses.ts';
 import { servicesTable } from '../../../src/node/services/kernel.ts';
 import { chosenOvnVersion } from '../../../tools/ovn-root.ts';
 import { Cluster, type RunningPod } from '../../support/bed/cluster.ts';
@@ -47,7 +47,7 @@ describe('service links', function () {
       await eventually(`the link of ${node}`, 30, async () => {
         const inOvn = (await cluster.bed.central.nbctl('lsp-list', 'services/red')).includes(`/node/${node}`);
         const onNode = (await cluster.fromNode(node)('ip', ['address'])).stdout.includes(
-          `${cableOf(Number(number)).node.ipv4}/`,
+          `${vethOf(Number(number)).node.ipv4}/`,
         );
         return inOvn === nodes.includes(node) && onNode === inOvn;
       });

@@ -270,7 +270,7 @@ class Paths {
         ({ family, port, address }) =>
           port === firstPort + this.#index && family === ['ipv4', 'ipv6'][this.#family] && !address,
       )?.outside;
-    return typeof way === 'object' ? way.hidden : assert.fail(`the node answers ${way}`);
+    return typeof way === 'object' ? way.hasSnat : assert.fail(`the node answers ${way}`);
   }
 
   /** A frame of a pod, to the neighbour that its routes choose. */

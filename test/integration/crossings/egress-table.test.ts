@@ -6,7 +6,7 @@ import { bothFamilies } from '../../../src/net/address.ts';
 import { familyOfText } from '../../../src/net/text.ts';
 import { addressKey, gatewaySnat, gatewaySnatRules } from '../../../src/node/connections/gateway-snat.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
-import { gatewayPlaceOf } from '../../../src/node/gateways/gateways-on-node.ts';
+import { gatewayOnNodesOf } from '../../../src/node/gateways/gateways-on-node.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { egressOfInterface, pathTowards } from '../../../src/topology/egress-table/paths.ts';
 import { subnetNetwork } from '../../../src/topology/subnets/subnets.ts';
@@ -108,7 +108,7 @@ describe(`the egress table (SEED=${seed})`, function () {
     // An agent knows Gateways only by their status.
     agent = storeOf(objects.filter(({ kind }) => kind !== 'Gateway')) as never;
     agent.put('Gateways', local, {
-      places: objects.filter(({ kind }) => kind === 'Gateway').map((each) => gatewayPlaceOf(each as never)),
+      places: objects.filter(({ kind }) => kind === 'Gateway').map((each) => gatewayOnNodesOf(each as never)),
     });
     const neighbours = Object.entries(routers).flatMap(([network, addresses]) =>
       vpcs.flatMap((vpc) =>

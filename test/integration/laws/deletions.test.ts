@@ -9,7 +9,7 @@ import { observe } from '../../../src/preview/simulation.ts';
 import { isClaimUsed } from '../../../src/topology/self-service/holdings.ts';
 import '../../support/fuzz/seed.ts';
 import { type History, sketch } from '../../support/topology/history.ts';
-import { after as applied, start } from '../../unit/cures/steps.ts';
+import { after as applied, start } from '../../unit/advice/steps.ts';
 
 const steps = { Vpc: vpcStep, Subnet: subnetStep, Gateway: gatewayStep, ProviderNetwork: providerNetworkStep };
 const open = 'allowedNamespaces: {from: All}';

@@ -5,8 +5,8 @@ import { reasonEntries } from '../../../src/api/reasons.ts';
 import { idOf } from '../../../src/manifests/complete.ts';
 import { History, sketch } from '../../support/topology/history.ts';
 import { besideAnotherPlugin, refusedRequests } from '../../support/topology/secondary.ts';
-import { after, saidBy, start } from '../../unit/cures/steps.ts';
-import { cures } from '../../unit/cures/table.ts';
+import { after, saidBy, start } from '../../unit/advice/steps.ts';
+import { cures } from '../../unit/advice/table.ts';
 
 const isRefusal = ({ type, status }: { readonly type: string; readonly status: string }): boolean =>
   status === 'False' && (type === 'Accepted' || type === 'ResolvedRefs');

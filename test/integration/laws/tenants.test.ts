@@ -11,7 +11,7 @@ import { whyUnserved } from '../../../src/topology/subnets/subnet-selection.ts';
 import '../../support/fuzz/seed.ts';
 import { kindNames, kinds } from '../../../src/api/generated/kinds.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
-import { inNamespace } from '../../unit/cures/case.ts';
+import { inNamespace } from '../../unit/advice/case.ts';
 
 const conditionsOf = (history: History, id: string) =>
   (history.status(id).conditions ?? []) as readonly { type: string; status: string; message: string }[];

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { rowsOf } from '../../../operator/controller/inspections/rows.ts';
 import { switchesOf } from '../../../src/northbound/nodes.ts';
 import { northbound } from '../../../src/northbound/ownership.ts';
-import { aclPlaces } from '../../../src/northbound/priorities.ts';
+import { aclPriorities } from '../../../src/northbound/priorities.ts';
 import { aclInGroup } from '../../../src/northbound/rows.ts';
 import { stamped } from '../../../src/reconcile/recall.ts';
 import { ControllerLine, installation, storeOf, translate } from '../../support/laws/controller-line.ts';
@@ -26,7 +26,7 @@ describe('the ACLs for the probes of nodes', function () {
   it('are one for 128 nodes, and name each node once', () => {
     for (const [nodes, count] of [[0, 0] as const, [128, 1] as const, [400, 4] as const]) {
       const { output } = translate(storeOf(cluster(nodes)), 'NodeAccess', 'a');
-      const rows = output.rows.filter(({ columns }) => columns.priority === aclPlaces.own.priority);
+      const rows = output.rows.filter(({ columns }) => columns.priority === aclPriorities.own.priority);
       const named = rows.flatMap(({ columns }) => String(columns.match).match(/node\/n\d+/g) ?? []);
       assert.deepEqual([rows.length, named.length, new Set(named).size], [count, nodes, nodes]);
     }
@@ -43,7 +43,7 @@ describe('the ACLs for the probes of nodes', function () {
       await earlier.stop();
       const [context, owner] = [{ installation }, 'NodeNetwork/n0'];
       const columns = { direction: 'to-lport', match: 'ip4', action: 'allow-related' };
-      const own = aclInGroup(context, owner, 'a/own/ipv4', switchesOf(context, 'a'), aclPlaces.own, columns);
+      const own = aclInGroup(context, owner, 'a/own/ipv4', switchesOf(context, 'a'), aclPriorities.own, columns);
       const { tier: _, ...row } = stamped(owner, { rows: [own], contributions: [] }, northbound, installation).rows[0]!
         .columns;
       await bed.write(
@@ -52,7 +52,7 @@ describe('the ACLs for the probes of nodes', function () {
       );
       await later.start();
       assert.deepEqual([...new Set(later.committed.map((change) => change.owner))], ['NodeAccess/a', owner]);
-      assert.equal((await bed.rows('ACL')).filter(({ priority }) => priority === aclPlaces.own.priority).length, 1);
+      assert.equal((await bed.rows('ACL')).filter(({ priority }) => priority === aclPriorities.own.priority).length, 1);
       assert.ok(
         rowsOf(later.database, installation, 'Vpc/a').some(({ columns }) => columns.match?.includes('node/n1')),
       );

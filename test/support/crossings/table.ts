@@ -83,7 +83,7 @@ const plain = {
 } as const satisfies Readonly<Record<string, Outcome>>;
 
 /** A law: through a Service, a node port or a host port, a pod reaches exactly the pods that it may reach directly. */
-const doors = {
+const entryPoints = {
   'to a ClusterIP': 'to a pod of another node',
   'to a NodePort of its node': 'to a pod of another node',
   'to a NodePort of another node': 'to a pod of another node',
@@ -96,7 +96,7 @@ const doors = {
 /** A path. Those that are not in {@link plain} come with a feature. */
 export type Path =
   | keyof typeof plain
-  | keyof typeof doors
+  | keyof typeof entryPoints
   | 'to a foreign pod'
   | 'from a foreign pod'
   | 'from a pod of the storage Vpc'
@@ -506,8 +506,8 @@ export function expected(names: readonly string[]): ReadonlyMap<Path, Outcome> {
   const outcomes = new Map<Path, Outcome>();
   for (const [path, outcome] of Object.entries(routed) as [Path, Outcome | undefined][])
     if (outcome !== undefined) outcomes.set(path, isAllowed(own, path, outcome) ? outcome : 'dropped');
-  for (const [door, direct] of Object.entries(doors))
-    if (!(door in routed)) outcomes.set(door as Path, outcomes.get(direct)!);
+  for (const [entryPoint, direct] of Object.entries(entryPoints))
+    if (!(entryPoint in routed)) outcomes.set(entryPoint as Path, outcomes.get(direct)!);
   if (outcomes.get('to the cluster DNS') === 'dropped') outcomes.set('to a domain name', 'dropped');
   // docs/guides/virtual-ips.md: policies and Egresses take it for the pod. A floating address is for the pod's own addresses.
   if (names.includes('a virtual IP') && placeOf(names) !== 'office') {

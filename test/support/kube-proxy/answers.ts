@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import { eventually } from '../packets/traffic.ts';
-import { type Cell, doors, type Script } from './script.ts';
+import { type Cell, entryPoints, type Script } from './script.ts';
 
 const file = new URL('answers.txt', import.meta.url);
 const rowOf = ({ fields, endpoints, client }: Cell): string => `${fields}, to ${endpoints}, from ${client}`;
@@ -12,16 +12,19 @@ const rowOf = ({ fields, endpoints, client }: Cell): string => `${fields}, to ${
 export function recordedAnswers(): (cell: Cell) => string {
   const lines = readFileSync(file, 'utf8').split('\n');
   const rows = new Map(lines.map((line) => line.split(' | ')).map(([row, ...answers]) => [row, answers]));
-  return (cell) => rows.get(rowOf(cell))?.[doors.indexOf(cell.door)] ?? assert.fail(`no record of ${rowOf(cell)}`);
+  return (cell) =>
+    rows.get(rowOf(cell))?.[entryPoints.indexOf(cell.entryPoint)] ?? assert.fail(`no record of ${rowOf(cell)}`);
 }
 
 /** Writes the file. Answers that differ between families or protocols are joined, and then match nothing. */
 export function record(title: string, answers: ReadonlyMap<Cell, string>): void {
   const rows = new Map<string, readonly Set<string>[]>();
   for (const [cell, answer] of answers)
-    getOrCreate(rows, rowOf(cell), () => doors.map(() => new Set<string>()))[doors.indexOf(cell.door)]!.add(answer);
+    getOrCreate(rows, rowOf(cell), () => entryPoints.map(() => new Set<string>()))[
+      entryPoints.indexOf(cell.entryPoint)
+    ]!.add(answer);
   const lines = [...rows].map(([row, all]) => [row, ...all.map((each) => [...each].join(' or ') || '-')].join(' | '));
-  writeFileSync(file, `${[[title, ...doors].join(' | '), ...lines.sort()].join('\n')}\n`);
+  writeFileSync(file, `${[[title, ...entryPoints].join(' | '), ...lines.sort()].join('\n')}\n`);
 }
 
 /** Waits until each question gets its answer. Silence proves something only after the others have theirs, so it is asked last. */
@@ -42,7 +45,7 @@ export async function assertAnswers(
     }).catch((error: unknown) => differences.push(String(error)));
     for (const [cell, answer] of wrong)
       differences.push(
-        `${rowOf(cell)} at ${cell.door}: ${answer} instead of ${wanted(cell)} (${cell.protocol}, IPv${cell.family ? 6 : 4})`,
+        `${rowOf(cell)} at ${cell.entryPoint}: ${answer} instead of ${wanted(cell)} (${cell.protocol}, IPv${cell.family ? 6 : 4})`,
       );
   }
   if (differences.length > 0) assert.fail(differences.join('\n'));

@@ -46,7 +46,7 @@ export function roundsOf(seed: number): readonly (readonly State[])[] {
 const clients = ['pod', 'near', 'node', 'outside'] as const;
 
 /** The ways to a Service. */
-export const doors = [
+export const entryPoints = [
   'ClusterIP',
   'NodePort of n1',
   'NodePort of n2',
@@ -60,7 +60,7 @@ export interface Cell extends State {
   /** Which of the Services has the state. */
   readonly index: number;
   readonly client: (typeof clients)[number];
-  readonly door: (typeof doors)[number];
+  readonly entryPoint: (typeof entryPoints)[number];
   readonly family: 0 | 1;
   readonly protocol: 'TCP' | 'UDP';
 }
@@ -124,10 +124,14 @@ export class Script {
       await this.#cluster.bed.kube.api.call('PATCH', path, { status: { loadBalancer: { ingress } } });
     }
     return states
-      .flatMap((state, index) => clients.flatMap((client) => doors.map((door) => ({ ...state, index, client, door }))))
+      .flatMap((state, index) =>
+        clients.flatMap((client) => entryPoints.map((entryPoint) => ({ ...state, index, client, entryPoint }))),
+      )
       .flatMap((cell) => families.flatMap((family) => protocols.map((protocol) => ({ ...cell, family, protocol }))))
-      .filter(({ client, door, family }) =>
-        door === 'localhost' ? client === 'node' && family === 0 : door !== 'ClusterIP' || client !== 'outside',
+      .filter(({ client, entryPoint, family }) =>
+        entryPoint === 'localhost'
+          ? client === 'node' && family === 0
+          : entryPoint !== 'ClusterIP' || client !== 'outside',
       );
   }
 
@@ -148,7 +152,7 @@ export class Script {
     return new Map(answers.flat());
   }
 
-  #socketOf({ door, index, family }: Cell): readonly [address: string | undefined, port: number] {
+  #socketOf({ entryPoint, index, family }: Cell): readonly [address: string | undefined, port: number] {
     const sockets = {
       ClusterIP: [clusterIPsOf(index), 80],
       'NodePort of n1': [this.#hosts.node.addresses, firstNodePort + index],
@@ -157,7 +161,7 @@ export class Script {
       'load balancer': [outerOf(140 + index), 80],
       localhost: [['127.0.0.1'], firstNodePort + index],
     } as const;
-    const [addresses, port] = sockets[door];
+    const [addresses, port] = sockets[entryPoint];
     return [addresses[family], port];
   }
 

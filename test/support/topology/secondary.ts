@@ -32,7 +32,7 @@ export interface RefusedRequest {
   readonly lines: readonly string[];
   /** Words of the alternative in the message. */
   readonly advice: RegExp;
-  /** The steps that follow this advice, as in test/unit/cures. */
+  /** The steps that follow this advice, as in test/unit/advice. */
   readonly fix: readonly string[];
 }
 

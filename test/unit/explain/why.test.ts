@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { reasonEntries } from '../../../src/api/index.ts';
 import { hasTrait } from '../../../src/api/reason-lookup.ts';
 import { addressReport } from '../../../src/explain/address-report.ts';
-import { withCure } from '../../../src/explain/causes.ts';
+import { withFix } from '../../../src/explain/causes.ts';
 import { why } from '../../../src/explain/why.ts';
 import { readManifest } from '../../../src/manifests/documents.ts';
 import { observe, simulate } from '../../../src/preview/simulation.ts';
@@ -188,11 +188,11 @@ spec: {tier: Admin, priority: 10, subject: {namespaces: {}}}
     for (const { reason, status, cure } of reasonEntries) {
       if (status === 'True') continue;
       assert.ok(cure, reason);
-      assert.equal(withCure(reason, ''), cure);
-      if (hasTrait(reason, 'needsCure')) assert.equal(withCure(reason, 'It is wrong'), `It is wrong. ${cure}`);
+      assert.equal(withFix(reason, ''), cure);
+      if (hasTrait(reason, 'needsCure')) assert.equal(withFix(reason, 'It is wrong'), `It is wrong. ${cure}`);
     }
     for (const message of ['a overlaps b. Choose another range.', 'Expired. To continue, raise it.'])
-      assert.equal(withCure('Overlap', message), message);
+      assert.equal(withFix('Overlap', message), message);
   });
 
   it('names the ports of a Service that have no endpoints, and the cure', () => {

@@ -4,8 +4,8 @@ import { statusOf } from '../../../operator/controller/policies/cluster-policy-s
 import { keyOf } from '../../../src/model/facts.ts';
 import { mostAddressesOfName } from '../../../src/model/policies/domain-names.ts';
 import { sources } from '../../../src/model/sources.ts';
-import { clusterPolicyPlace } from '../../../src/northbound/priorities.ts';
-import { firstSlots } from '../../../src/topology/policies/cluster-policy-places.ts';
+import { clusterPolicySlot } from '../../../src/northbound/priorities.ts';
+import { firstSlots } from '../../../src/topology/policies/cluster-policy-slots.ts';
 import { clusterPolicyVerdict } from '../../../src/topology/policies/cluster-policy-verdict.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { type AnyObject, object, type Sketch } from '../../support/laws/objects.ts';
@@ -164,10 +164,10 @@ describe('ClusterNetworkPolicies', () => {
   });
 
   it('come after the rules that no policy may override, the smaller priority first', () => {
-    const place = (priority: number, slot: number) => clusterPolicyPlace('Admin', priority, slot);
+    const place = (priority: number, slot: number) => clusterPolicySlot('Admin', priority, slot);
     assert.deepEqual(place(0, 0), { tier: 0, priority: 30_030 });
     assert.deepEqual(place(1000, 29), { tier: 0, priority: 1 });
     assert.ok(place(4, 29).priority > place(5, 0).priority);
-    assert.equal(clusterPolicyPlace('Baseline', 0, 0).tier, 2);
+    assert.equal(clusterPolicySlot('Baseline', 0, 0).tier, 2);
   });
 });

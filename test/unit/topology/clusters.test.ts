@@ -7,7 +7,7 @@ import { carriers } from '../../../src/topology/clusters/links.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { campus, History } from '../../support/topology/history.ts';
 import { across, border, mirror, named, west } from '../../support/topology/remote-objects.ts';
-import { agent, node, red } from '../cures/case.ts';
+import { agent, node, red } from '../advice/case.ts';
 
 const key = `${'B'.repeat(42)}A=`;
 const tunnelOf = (history: History) => history.status('VpcPeering/across').tunnel as VpcPeeringTunnel | undefined;

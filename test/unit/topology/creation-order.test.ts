@@ -6,7 +6,7 @@ import { whySpared } from '../../../src/topology/misplaced-pods/eviction.ts';
 import { misplacedPod, podsInTheWayOf } from '../../../src/topology/misplaced-pods/misplaced-pods.ts';
 import { whyUnserved } from '../../../src/topology/subnets/subnet-selection.ts';
 import { campus, History } from '../../support/topology/history.ts';
-import { app, pod, red, web } from '../cures/case.ts';
+import { app, pod, red, web } from '../advice/case.ts';
 
 const fresh = History.of(...campus, 'Namespace t').stored((each) =>
   each.kind === 'NetworkConfig' ? { ...each, status: { ...each.status, misplacedPods: 'Evict' } } : each,

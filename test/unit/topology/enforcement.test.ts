@@ -1,6 +1,6 @@
 // The strict verdict without servers: what blocks mean, what the switch closes, and its limits.
 import assert from 'node:assert/strict';
-import { doorQuestion } from '../../../src/explain/trace/doors.ts';
+import { entryPointQuestion } from '../../../src/explain/trace/entry-points.ts';
 import { isInRanges } from '../../../src/net/cidr.ts';
 import { enforcementChanges } from '../../../src/preview/plan/enforcement.ts';
 import { blockOf, strictNetworks } from '../../../src/topology/policies/node-blocks.ts';
@@ -132,7 +132,7 @@ describe('the strict verdict of policies', () => {
 
   it('lets trace say what each node does with a client outside, to the namespace of the Service only', () => {
     const passages = ({ now }: History, namespace = 'a') => {
-      const question = doorQuestion(now.world, namespace, {
+      const question = entryPointQuestion(now.world, namespace, {
         from: '198.51.100.7',
         to: '10.96.0.9',
         protocol: 'TCP',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type Condition, findCondition } from '../../../src/api/index.ts';
-import { start } from '../cures/steps.ts';
+import { start } from '../advice/steps.ts';
 
 describe("a virtual machine's floating address", () => {
   const readyWith = (allowed: string) => {

@@ -83,7 +83,7 @@ describe('a pod that serves a Service of a Gateway', () => {
     return after.now.world
       .derive(nodeServices, 'n1')
       ?.forwards.flatMap(({ family, port, address, outside }) =>
-        !address && typeof outside === 'object' && outside.hidden ? `${family} ${port}` : [],
+        !address && typeof outside === 'object' && outside.hasSnat ? `${family} ${port}` : [],
       );
   };
 

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { parseAddress } from '../../../src/net/address.ts';
 import { carriersOf, nexthopsOf } from '../../../src/topology/gateways/carriers.ts';
-import type { GatewayWay } from '../../../src/topology/gateways/gateways.ts';
+import type { ResolvedGateway } from '../../../src/topology/gateways/gateways.ts';
 
 const families = ['ipv4', 'ipv6'] as const;
 
 /** Gateway `number`, whose transit addresses end in that number. */
-const way = (number: number, priority: number, silent: GatewayWay['silent'] = [], count = 2): GatewayWay => ({
+const way = (number: number, priority: number, silent: ResolvedGateway['silent'] = [], count = 2): ResolvedGateway => ({
   name: `g${number}`,
   vpc: 'red',
   priority,
@@ -21,7 +21,7 @@ const way = (number: number, priority: number, silent: GatewayWay['silent'] = []
   }),
 });
 
-const hops = (...gateways: readonly GatewayWay[]): readonly string[] =>
+const hops = (...gateways: readonly ResolvedGateway[]): readonly string[] =>
   families.flatMap((family) => nexthopsOf({ carriers: carriersOf(gateways), gateways }, family));
 
 describe('a family whose routers do not answer to BFD', () => {

@@ -50,7 +50,7 @@ const told = (forwards: readonly Forward[] = []): readonly string[] => {
   const way = (each: Forward['outside']): string =>
     typeof each !== 'object'
       ? (each ?? '-')
-      : `${each.hidden ? '~' : ''}${each.affine ? '@' : ''}${each.to.map(({ address, port }) => `${address}:${port}`).join(',')}`;
+      : `${each.hasSnat ? '~' : ''}${each.affine ? '@' : ''}${each.to.map(({ address, port }) => `${address}:${port}`).join(',')}`;
   return forwards.map(
     ({ protocol, address = '*', port, inside, pods, outside }) =>
       `${protocol} ${address}:${port} ${way(inside)}${pods ? ` (pods ${way(pods)})` : ''} | ${way(outside)}`,
@@ -67,7 +67,7 @@ const forwards = (...args: Parameters<typeof one>) => told(one(...args)?.forward
 describe('what a node does for Services', () => {
   it('keeps the addresses of clients for endpoints with a Gateway, unless a route takes all their replies', () => {
     const local = { type: 'LoadBalancer', externalTrafficPolicy: 'Local' };
-    const door = (some: readonly AnyObject[], status = {}) =>
+    const entryPoint = (some: readonly AnyObject[], status = {}) =>
       told(
         world('Auto', [
           {
@@ -79,8 +79,8 @@ describe('what a node does for Services', () => {
         ])?.forwards,
       ).find((text) => text.startsWith('TCP *:30080'));
     const own = madeIp('a', 'here', 'pods', ['10.1.0.5']);
-    assert.match(door([own]) ?? '', / 10\.1\.0\.5:8080$/);
-    assert.match(door([{ ...own, status: { gateway: 'edge' } }]) ?? '', / 10\.1\.0\.5:8080$/);
+    assert.match(entryPoint([own]) ?? '', / 10\.1\.0\.5:8080$/);
+    assert.match(entryPoint([{ ...own, status: { gateway: 'edge' } }]) ?? '', / 10\.1\.0\.5:8080$/);
     const external = object({
       kind: 'Subnet',
       metadata: { name: 'campus' },
@@ -92,7 +92,7 @@ describe('what a node does for Services', () => {
       },
     });
     const served = { loadBalancer: { ingress: [{ ip: '198.18.0.9' }] }, conditions: [{ type: pooledCondition }] };
-    assert.match(door([own, external], served) ?? '', / 10\.1\.0\.5:8080$/);
+    assert.match(entryPoint([own, external], served) ?? '', / 10\.1\.0\.5:8080$/);
     const older = {
       ...vpc('default', { nodeAttachment: { cidrs: ['100.64.0.0/16'] } }),
       status: { joinCidrs: ['100.64.0.0/16'] },
@@ -100,14 +100,17 @@ describe('what a node does for Services', () => {
     const newer = { ...older, status: { ...older.status, routesRepliesToNodes: true } };
     const floating = { ...own, status: { gateway: 'edge' } };
     assert.deepEqual(
-      [door([own, older]), door([floating, older]), door([own, external, older], served), door([floating, newer])].map(
-        (text) => text?.includes('| ~'),
-      ),
+      [
+        entryPoint([own, older]),
+        entryPoint([floating, older]),
+        entryPoint([own, external, older], served),
+        entryPoint([floating, newer]),
+      ].map((text) => text?.includes('| ~')),
       [false, true, true, false],
       'SNAT stays while the controller is older than the agent',
     );
     const hasSnat = (routes: object) =>
-      door([own, vpc('default', { nodeAttachment: { cidrs: ['100.64.0.0/16'] }, ...routes })])?.includes('| ~');
+      entryPoint([own, vpc('default', { nodeAttachment: { cidrs: ['100.64.0.0/16'] }, ...routes })])?.includes('| ~');
     const reroute = { name: 'firewall', priority: 1, action: 'Reroute', nextHops: ['10.1.0.9'] };
     assert.equal(hasSnat({ policyRoutes: [{ ...reroute, sources: ['10.1.0.0/29'] }] }), true);
     assert.equal(hasSnat({ policyRoutes: [{ ...reroute, sources: ['10.1.0.16/29'] }] }), false);

@@ -81,7 +81,7 @@ describe(`${VPCS} private Vpcs on ${NODES} nodes`, () => {
         vpcs.filter((_, index) => nodesOf(index).includes(name)).sort(),
       );
       assert.ok(links.length < VPCS / 2);
-      assert.equal(new Set(links.map(({ cable }) => cable.node.ipv4)).size, links.length, 'a cable for each');
+      assert.equal(new Set(links.map(({ veth }) => veth.node.ipv4)).size, links.length, 'a veth for each');
     }
   });
 });

@@ -28,7 +28,7 @@ import {
   team,
   vpcClass,
 } from '../../support/topology/secondary.ts';
-import { after } from '../cures/steps.ts';
+import { after } from '../advice/steps.ts';
 
 const otherGroups: Readonly<Record<string, string>> = {
   ClusterNetworkPolicy: 'policy.networking.k8s.io/v1alpha2',

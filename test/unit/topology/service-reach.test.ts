@@ -57,7 +57,7 @@ describe('a Service of a private Vpc', () => {
     const told = withStatus(history, 'Service', { conditions: [{ type: nodeReachCondition, ...reach }] });
     assert.deepEqual(
       forwards(told)?.map(({ inside }) => inside),
-      [{ to: [{ address: '10.4.0.9', port: 9443 }], affine: false, hidden: true }],
+      [{ to: [{ address: '10.4.0.9', port: 9443 }], affine: false, hasSnat: true }],
     );
   });
 

@@ -4,7 +4,7 @@ import { openedSubnets } from '../../../operator/cli/install/opened-subnets.ts';
 import { throughNodesView } from '../../../src/explain/features/through-nodes.ts';
 import { isInRanges, parseCidr } from '../../../src/net/cidr.ts';
 import { udpEndpoints } from '../../../src/node/connections/udp-endpoints.ts';
-import { closedDoors } from '../../../src/preview/doors.ts';
+import { closedEntryPoints } from '../../../src/preview/entry-points.ts';
 import { throughNodesPlan } from '../../../src/preview/plan/features/through-nodes.ts';
 import { openingsOfService } from '../../../src/preview/through-nodes.ts';
 import { offersOfService } from '../../../src/topology/bgp/prefixes.ts';
@@ -109,7 +109,7 @@ describe('a private Vpc through the nodes', () => {
     assert.match(why('Pod/red/web'), /public addresses and 10\.9\.0\.0\/16/);
     assert.match(why('Service/red/web'), /from outside through the nodes/);
     const closedBy = (cidr: string) =>
-      closedDoors(
+      closedEntryPoints(
         open.apply(
           `NetworkPolicy red/in {podSelector: {}, policyTypes: [Ingress], ingress: [{from: [{ipBlock: {cidr: ${cidr}}}]}]}`,
         ).now,

@@ -5,7 +5,7 @@ import { idOf } from '../../../src/manifests/complete.ts';
 import { ipsByGateway } from '../../../src/model/indexes.ts';
 import { isInRanges } from '../../../src/net/cidr.ts';
 import { plan } from '../../../src/preview/plan/plan.ts';
-import { floatingWay } from '../../../src/topology/gateways/floating-addresses.ts';
+import { resolvedFloatingIP } from '../../../src/topology/gateways/floating-addresses.ts';
 import { parseCidrs } from '../../../src/topology/self-service/holdings.ts';
 import { gatewayServing } from '../../../src/topology/services/gateway-services.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
@@ -210,7 +210,7 @@ describe('a VpcClaim', () => {
       'IP shop/door {subnet: campus, floating: true, target: {kind: Pod, name: web}}',
     );
     const states = ({ now: { world } }: History) => [
-      world.derive(floatingWay, 'shop/door').state,
+      world.derive(resolvedFloatingIP, 'shop/door').state,
       world.derive(gatewayServing, 'shop/web').state,
       world.count(ipsByGateway, 'shop--main'),
     ];

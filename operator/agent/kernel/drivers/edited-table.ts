@@ -12,7 +12,7 @@ import {
 } from '../../../../src/kernel/table-content.ts';
 import { CommandError } from '../../host/command.ts';
 import type { Step } from '../driver.ts';
-import type { Place } from '../place.ts';
+import type { NetnsRunner } from '../netns.ts';
 
 /** One such table. */
 export class EditedTable {
@@ -27,24 +27,24 @@ export class EditedTable {
   }
 
   /** The step that gives the table this content, if it needs one. */
-  async plan(place: Place, object: Table, content: TableContent): Promise<readonly Step[]> {
+  async plan(netns: NetnsRunner, object: Table, content: TableContent): Promise<readonly Step[]> {
     const doubted = this.#mayHaveMissedEvents ? this.#written : undefined;
     this.#mayHaveMissedEvents = false;
-    if (doubted && !hasShapeOf(await list(place, object, '--stateless'), doubted)) this.#written = undefined;
+    if (doubted && !hasShapeOf(await list(netns, object, '--stateless'), doubted)) this.#written = undefined;
     if (this.#written === content) return [];
-    return [{ object, text: `write table ${object.name}`, run: () => this.#write(place, object, content) }];
+    return [{ object, text: `write table ${object.name}`, run: () => this.#write(netns, object, content) }];
   }
 
-  async #write(place: Place, table: Table, content: TableContent): Promise<void> {
+  async #write(netns: NetnsRunner, table: Table, content: TableContent): Promise<void> {
     const id = tableId(table);
     const before = this.#written;
     // Set before the write, so that damage during the write is not forgotten.
     this.#written = content;
     try {
-      if (before && (await isAccepted(place, contentCommands(id, before, content)))) return;
+      if (before && (await isAccepted(netns, contentCommands(id, before, content)))) return;
       const hasMemory = [...content.sets.values()].some(({ isMemory }) => isMemory);
-      const refill = hasMemory ? refillCommands(id, await list(place, table, '--terse'), content) : undefined;
-      if (refill === undefined || !(await isAccepted(place, refill))) await commit(place, transactionOf(table));
+      const refill = hasMemory ? refillCommands(id, await list(netns, table, '--terse'), content) : undefined;
+      if (refill === undefined || !(await isAccepted(netns, refill))) await commit(netns, transactionOf(table));
     } catch (error) {
       this.#written = undefined;
       throw error;
@@ -52,19 +52,19 @@ export class EditedTable {
   }
 }
 
-function commit(place: Place, commands: string): Promise<string> {
+function commit(netns: NetnsRunner, commands: string): Promise<string> {
   const input = `add table ${ownWriteTable}\ndelete table ${ownWriteTable}\n${commands}`;
-  return place.run('nft', ['-f', '-'], { input });
+  return netns.run('nft', ['-f', '-'], { input });
 }
 
 /** The kernel refuses a change if another program has just removed what it refers to. */
-async function isAccepted(place: Place, commands: string): Promise<boolean> {
-  return (await commit(place, commands).catch(ignoreRefusal)) !== undefined;
+async function isAccepted(netns: NetnsRunner, commands: string): Promise<boolean> {
+  return (await commit(netns, commands).catch(ignoreRefusal)) !== undefined;
 }
 
 /** A table that can't be listed counts as absent. Writing it then shows the cause. */
-async function list(place: Place, table: Table, option: string): Promise<string> {
-  return (await place.run('nft', [option, 'list', 'table', ...tableId(table).split(' ')]).catch(ignoreRefusal)) ?? '';
+async function list(netns: NetnsRunner, table: Table, option: string): Promise<string> {
+  return (await netns.run('nft', [option, 'list', 'table', ...tableId(table).split(' ')]).catch(ignoreRefusal)) ?? '';
 }
 
 function ignoreRefusal(error: unknown): undefined {

@@ -3,7 +3,7 @@ import { parseList } from '../../../../src/kernel/listings.ts';
 import type { EvpnBridge } from '../../../../src/kernel/objects.ts';
 import { evpnDevices } from '../../../../src/net/evpn.ts';
 import type { Driver, Step } from '../driver.ts';
-import type { Place } from '../place.ts';
+import type { NetnsRunner } from '../netns.ts';
 
 /** The parts of `ip -j -d link show` that are read. */
 type LinkJson = {
@@ -21,30 +21,30 @@ export const evpnDriver: Driver<EvpnBridge> = {
   kinds: ['EvpnBridge'],
   creates: true,
   subjects: ({ vni }) => Object.values(evpnDevices(vni)),
-  async plan(place, wanted) {
+  async plan(netns, wanted) {
     const steps: Step[] = [];
     for (const object of wanted) {
-      const { links } = await place.network();
+      const { links } = await netns.network();
       const present = Object.values(evpnDevices(object.vni)).filter((name) => links.has(name));
-      if (present.length === 4 && (await isComplete(place, object))) continue;
-      steps.push({ object, text: `create the bridge of VNI ${object.vni}`, run: () => create(place, object, present) });
+      if (present.length === 4 && (await isComplete(netns, object))) continue;
+      steps.push({ object, text: `create the bridge of VNI ${object.vni}`, run: () => create(netns, object, present) });
     }
     return steps;
   },
 };
 
-async function isComplete(place: Place, { vni, address, port, routerMac }: EvpnBridge): Promise<boolean> {
+async function isComplete(netns: NetnsRunner, { vni, address, port, routerMac }: EvpnBridge): Promise<boolean> {
   const { bridge, ...ports } = evpnDevices(vni);
-  const members = parseList<LinkJson>(await place.run('ip', ['-j', '-d', 'link', 'show', 'master', bridge]));
+  const members = parseList<LinkJson>(await netns.run('ip', ['-j', '-d', 'link', 'show', 'master', bridge]));
   const named = (name: string) => members.find(({ ifname }) => ifname === name);
   const tunnel = named(ports.vxlan)?.linkinfo?.info_data;
   if (!Object.values(ports).every(named) || tunnel?.id !== vni || tunnel.local !== address || tunnel.port !== port)
     return false;
-  const entries = parseList<EntryJson>(await place.run('bridge', ['-j', 'fdb', 'show', 'dev', ports.router]));
+  const entries = parseList<EntryJson>(await netns.run('bridge', ['-j', 'fdb', 'show', 'dev', ports.router]));
   return entries.some(({ mac, state }) => mac === routerMac && state === 'static');
 }
 
-async function create(place: Place, { vni, address, port, routerMac }: EvpnBridge, present: readonly string[]) {
+async function create(netns: NetnsRunner, { vni, address, port, routerMac }: EvpnBridge, present: readonly string[]) {
   const { bridge, vxlan, pods, router } = evpnDevices(vni);
   const commands = [
     ...present.map((name) => `link delete dev ${name}`),
@@ -54,7 +54,7 @@ async function create(place: Place, { vni, address, port, routerMac }: EvpnBridg
     // Taps, because not every kernel has the module dummy.
     ...[pods, router].flatMap((name) => [`tuntap add dev ${name} mode tap`, `link set dev ${name} master ${bridge}`]),
   ];
-  await place.run('ip', ['-batch', '-'], { input: `${commands.join('\n')}\n` });
+  await netns.run('ip', ['-batch', '-'], { input: `${commands.join('\n')}\n` });
   // Without it the fabric floods what is for the router, and every node routes a copy.
-  await place.run('bridge', ['fdb', 'replace', routerMac, 'dev', router, 'master', 'static']);
+  await netns.run('bridge', ['fdb', 'replace', routerMac, 'dev', router, 'master', 'static']);
 }

@@ -10,7 +10,7 @@ import { isOurTable } from '../../../../src/kernel/marks.ts';
 import type { Firewall, UntrackedPorts } from '../../../../src/kernel/objects.ts';
 import { CommandError, runCommand } from '../../host/command.ts';
 import type { Driver, Step } from '../driver.ts';
-import type { Place } from '../place.ts';
+import type { NetnsRunner } from '../netns.ts';
 import { hasLegacyTable, type IptablesTable, iptablesTables, isIn, nftChains, restore, save } from './iptables.ts';
 
 /** Milliseconds for which events are gathered: a firewall loads its rules in many steps. */
@@ -52,7 +52,7 @@ export class FirewallDriver implements Driver<Firewall | UntrackedPorts> {
     clearTimeout(this.#gathering);
   }
 
-  async plan(_place: Place, wanted: readonly (Firewall | UntrackedPorts)[]): Promise<readonly Step[]> {
+  async plan(_place: NetnsRunner, wanted: readonly (Firewall | UntrackedPorts)[]): Promise<readonly Step[]> {
     const tables = await readFirewall();
     const firewall = wanted.find((object) => object.kind === 'Firewall');
     const steps = firewall && !firewall.interfaces ? [] : tables.flatMap((table) => editSteps(table, firewall));

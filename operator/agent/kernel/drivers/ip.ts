@@ -4,15 +4,15 @@ import { batchText, type IpCommand } from '../../../../src/kernel/batch.ts';
 import type { SeenNetwork } from '../../../../src/kernel/link-diff.ts';
 import { deviceOf, type ShownDevice } from '../../../../src/kernel/listings.ts';
 import { type NeighbourTable, parseNeighbourTables } from '../../../../src/kernel/neighbour-tables.ts';
-import { type Card, cardOf } from '../../../../src/kernel/nic.ts';
+import { type Nic, nicOf } from '../../../../src/kernel/nic.ts';
 import type { HostFacts } from '../../../../src/node/facts.ts';
 import { harmfulRoutes } from '../../../../src/node/host/harmful-routes.ts';
 import { type CommandOptions, isMissingDevice, runCommand } from '../../host/command.ts';
-import { Place } from '../place.ts';
+import { NetnsRunner } from '../netns.ts';
 import { readListing } from './route-reading.ts';
 
 /** The links and routes of the node. */
-export const readNetwork = (): Promise<SeenNetwork> => new Place().network();
+export const readNetwork = (): Promise<SeenNetwork> => new NetnsRunner().network();
 
 /**
  * Reads an interface with its addresses and routes; `undefined` if there is none of this name.
@@ -20,7 +20,7 @@ export const readNetwork = (): Promise<SeenNetwork> => new Place().network();
  */
 export async function showDevice(device: string, netns?: string): Promise<ShownDevice | undefined> {
   try {
-    return deviceOf(device, await readListing(new Place(netns), device));
+    return deviceOf(device, await readListing(new NetnsRunner(netns), device));
   } catch (error) {
     if (isMissingDevice(error)) return undefined;
     throw error;
@@ -28,9 +28,9 @@ export async function showDevice(device: string, netns?: string): Promise<ShownD
 }
 
 /** The same for a NIC or a bridge of the node. */
-export async function observeCard(device: string): Promise<Card | undefined> {
+export async function observeNic(device: string): Promise<Nic | undefined> {
   const shown = await showDevice(device);
-  return shown && cardOf(shown);
+  return shown && nicOf(shown);
 }
 
 /** Deletes the agent's routes that cut the node off from a network that it uses. Returns the commands. */
@@ -54,7 +54,7 @@ export async function runBatch(
   const { netns, family, ...rest } = options;
   // `ip rule` means IPv4 unless it is told, whatever the address.
   const args = [...(family === 'ipv6' ? ['-6'] : []), '-batch', '-'];
-  await new Place(netns).run('ip', args, { ...rest, input: batchText(commands) });
+  await new NetnsRunner(netns).run('ip', args, { ...rest, input: batchText(commands) });
 }
 
 /** Reads the sizes and counters of the neighbour tables. /proc does not show them to a node that is a container. */

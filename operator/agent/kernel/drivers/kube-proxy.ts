@@ -10,7 +10,7 @@ import {
 import type { NoKubeProxy } from '../../../../src/kernel/objects.ts';
 import { CommandError, runCommand } from '../../host/command.ts';
 import type { Driver, RunStep, Step } from '../driver.ts';
-import type { Place } from '../place.ts';
+import type { NetnsRunner } from '../netns.ts';
 import { iptablesTables, isIn, nftChains, restore, save } from './iptables.ts';
 
 /** Its ports for metrics and health. They also show a kube-proxy inside another program, as in k3s and MicroK8s. */
@@ -35,20 +35,20 @@ export class KubeProxyDriver implements Driver<NoKubeProxy> {
     clearTimeout(this.#timer);
   }
 
-  async plan(place: Place, [object]: readonly NoKubeProxy[]): Promise<readonly Step[]> {
+  async plan(netns: NetnsRunner, [object]: readonly NoKubeProxy[]): Promise<readonly Step[]> {
     clearTimeout(this.#timer);
     const before = this.#goneSince;
     this.#goneSince = undefined;
     if (!object) return [];
     this.#timer = setTimeout(() => this.#onDoubt?.(), object.afterMs / CHECKS).unref();
-    const removals = await leftovers(place);
+    const removals = await leftovers(netns);
     if (removals.length === 0 || (await proxyRuns())) return [];
     this.#goneSince = before ?? performance.now();
     return performance.now() - this.#goneSince < object.afterMs ? [] : removals.map((step) => ({ ...step, object }));
   }
 }
 
-async function leftovers(place: Place): Promise<readonly RunStep[]> {
+async function leftovers(netns: NetnsRunner): Promise<readonly RunStep[]> {
   const chains = await nftChains();
   const steps: RunStep[] = [];
   for (const family of ['ip', 'ip6'])
@@ -69,13 +69,13 @@ async function leftovers(place: Place): Promise<readonly RunStep[]> {
       });
   }
   const hasIpvs = (await readFile('/proc/net/dev', 'utf8').catch(() => '')).includes(`${ipvsDevice}:`);
-  if (hasIpvs) steps.push({ text: `delete ${ipvsDevice} and its virtual services`, run: () => removeIpvs(place) });
+  if (hasIpvs) steps.push({ text: `delete ${ipvsDevice} and its virtual services`, run: () => removeIpvs(netns) });
   return steps;
 }
 
-async function removeIpvs(place: Place): Promise<void> {
+async function removeIpvs(netns: NetnsRunner): Promise<void> {
   const addresses =
-    (await place.network()).links.get(ipvsDevice)?.addresses.map((cidr) => cidr.replace(/\/.*/, '')) ?? [];
+    (await netns.network()).links.get(ipvsDevice)?.addresses.map((cidr) => cidr.replace(/\/.*/, '')) ?? [];
   // Without the module the kernel has no virtual services.
   if (await readFile('/proc/net/ip_vs').then(Boolean, () => false)) {
     const input = ipvsRemoval(await runCommand('ipvsadm', ['--save', '--numeric']), addresses);

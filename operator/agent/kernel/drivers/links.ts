@@ -5,17 +5,17 @@ import { bringUp } from '../../../../src/kernel/nic.ts';
 import type { Checksums, Link, NicAddresses, PodRoutes, Route, Veth } from '../../../../src/kernel/objects.ts';
 import { isMissingDevice } from '../../host/command.ts';
 import { type Driver, refusal, type Step } from '../driver.ts';
-import { Place } from '../place.ts';
-import { observeCard } from './ip.ts';
+import { NetnsRunner } from '../netns.ts';
+import { observeNic } from './ip.ts';
 
 /** Creates a pair unless both ends exist and belong together. The link driver removes the pairs that no feature wants. */
 export const vethDriver: Driver<Veth> = {
   kinds: ['Veth'],
   creates: true,
   subjects: ({ peer }) => [peer],
-  async plan(place, wanted) {
+  async plan(netns, wanted) {
     if (wanted.length === 0) return [];
-    const [inside, outside] = await Promise.all([place.isNew ? undefined : place.network(), place.node.network()]);
+    const [inside, outside] = await Promise.all([netns.isNew ? undefined : netns.network(), netns.node.network()]);
     return wanted.flatMap((object): Step[] => {
       const { name, peer, mac } = object;
       const [inner, outer] = [inside?.links.get(name), outside.links.get(peer)];
@@ -25,16 +25,16 @@ export const vethDriver: Driver<Veth> = {
       const address = mac === undefined ? [] : ['address', mac];
       const node = `/proc/${process.pid}/ns/net`;
       return [
-        ...(inner ? [{ object, text: `delete ${name}`, run: () => deleteLink(place, name) }] : []),
-        ...(outer ? [{ object, text: `delete ${peer}`, run: () => deleteLink(place.node, peer) }] : []),
+        ...(inner ? [{ object, text: `delete ${name}`, run: () => deleteLink(netns, name) }] : []),
+        ...(outer ? [{ object, text: `delete ${peer}`, run: () => deleteLink(netns.node, peer) }] : []),
         { object, ip: ['link', 'add', 'name', name, ...address, 'type', 'veth', 'peer', 'name', peer, 'netns', node] },
       ];
     });
   },
 };
 
-async function deleteLink(place: Place, name: string): Promise<void> {
-  await place.run('ip', ['link', 'delete', 'dev', name]).catch((error: unknown) => {
+async function deleteLink(netns: NetnsRunner, name: string): Promise<void> {
+  await netns.run('ip', ['link', 'delete', 'dev', name]).catch((error: unknown) => {
     if (!isMissingDevice(error)) throw error;
   });
 }
@@ -45,11 +45,11 @@ export const checksumsDriver: Driver<Checksums> = {
   subjects: ({ device }) => [device],
   // An interface of the node may be a new one.
   hears: (line) => line.startsWith('[LINK]') || line.includes('event FEATURE'),
-  async plan(place, wanted) {
+  async plan(netns, wanted) {
     const steps: Step[] = [];
     for (const object of wanted) {
       const { device, offloads } = object;
-      const on = await (place.isNew ? Promise.resolve(['tx']) : offloadsOf(device, place)).catch((error: unknown) => {
+      const on = await (netns.isNew ? Promise.resolve(['tx']) : offloadsOf(device, netns)).catch((error: unknown) => {
         // The link driver reports a missing interface.
         if (!offloads && !isMissingDevice(error)) throw error;
         return [] as string[];
@@ -58,7 +58,7 @@ export const checksumsDriver: Driver<Checksums> = {
       if (names.length === 0) continue;
       const run = offloads
         ? () => setOffloads(device, names, 'off')
-        : () => place.run('ethtool', ['-K', device, 'tx', 'off']);
+        : () => netns.run('ethtool', ['-K', device, 'tx', 'off']);
       steps.push({ object, text: `switch ${names.join(', ')} of ${device} off`, run });
     }
     return steps;
@@ -69,8 +69,8 @@ export const checksumsDriver: Driver<Checksums> = {
 const offloadNames = { tx: 'tx-checksumming', gro: 'generic-receive-offload', lro: 'large-receive-offload' } as const;
 
 /** Which of these offloads (names of `ethtool -K`) an interface has switched on. @throws {CommandError} */
-export async function offloadsOf(device: string, place = new Place()): Promise<readonly string[]> {
-  const text = await place.run('ethtool', ['-k', device]);
+export async function offloadsOf(device: string, netns = new NetnsRunner()): Promise<readonly string[]> {
+  const text = await netns.run('ethtool', ['-k', device]);
   return Object.entries(offloadNames).flatMap(([name, long]) =>
     new RegExp(`^${long}: on$`, 'm').test(text) ? name : [],
   );
@@ -79,7 +79,7 @@ export async function offloadsOf(device: string, place = new Place()): Promise<r
 /** Switches offloads of a NIC on or off; one that can't is left alone. */
 export async function setOffloads(device: string, names: readonly string[], value: 'on' | 'off'): Promise<void> {
   if (names.length > 0)
-    await new Place().run('ethtool', ['-K', device, ...names.flatMap((name) => [name, value])]).catch(refusal);
+    await new NetnsRunner().run('ethtool', ['-K', device, ...names.flatMap((name) => [name, value])]).catch(refusal);
 }
 
 /** Links with their addresses, and routes: one batch for each namespace. */
@@ -88,10 +88,10 @@ export const linkDriver: Driver<Link | Route> = {
   // `ip` prints a route to one address without its prefix length.
   subjects: (object) =>
     object.kind === 'Link' ? [object.name] : [object.device, object.to, object.to.replace(/\/(32|128)$/, '')],
-  async plan(place, wanted) {
+  async plan(netns, wanted) {
     // The node's turn is next, and a new namespace has links that lead there.
-    if (place.isNew) void place.node.network().catch(() => undefined);
-    return diffLinks(wanted, await place.network());
+    if (netns.isNew) void netns.node.network().catch(() => undefined);
+    return diffLinks(wanted, await netns.network());
   },
 };
 
@@ -102,7 +102,7 @@ export const nicAddressesDriver: Driver<NicAddresses> = {
   async plan(_place, wanted) {
     const steps: Step[] = [];
     for (const object of wanted) {
-      const seen = await observeCard(object.bridge);
+      const seen = await observeNic(object.bridge);
       for (const ip of seen ? bringUp(object.bridge, seen, object.addresses, object.routes) : [])
         steps.push({ object, ip });
     }
@@ -113,8 +113,8 @@ export const nicAddressesDriver: Driver<NicAddresses> = {
 /** The routes in one pod. */
 export const podRoutesDriver: Driver<PodRoutes> = {
   kinds: ['PodRoutes'],
-  async plan(place, wanted) {
-    const seen = wanted.length > 0 && (await place.network());
+  async plan(netns, wanted) {
+    const seen = wanted.length > 0 && (await netns.network());
     return seen ? wanted.flatMap((object) => diffPodRoutes(object, seen)) : [];
   },
 };

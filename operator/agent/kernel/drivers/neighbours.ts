@@ -1,13 +1,13 @@
 /** Questions to neighbours (ip-neighbour(8)). They leave no object that the agent must keep. */
 import { batchText } from '../../../../src/kernel/batch.ts';
 import { parseList } from '../../../../src/kernel/listings.ts';
-import { Place } from '../place.ts';
+import { NetnsRunner } from '../netns.ts';
 import { netnsPath } from './netns.ts';
 
 /** An interface, and the name of its namespace unless that is the node's own. */
 export type Asker = { readonly netns?: string | undefined; readonly device: string };
 
-const placeOf = async ({ netns }: Asker): Promise<Place> => new Place(netns && (await netnsPath(netns)));
+const placeOf = async ({ netns }: Asker): Promise<NetnsRunner> => new NetnsRunner(netns && (await netnsPath(netns)));
 
 /** The MAC addresses of those who have answered on an interface, by address. */
 export async function answersOn(asker: Asker): Promise<ReadonlyMap<string, string>> {

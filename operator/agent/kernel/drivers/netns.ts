@@ -7,7 +7,7 @@ import type { Netns } from '../../../../src/kernel/objects.ts';
 import { CommandError, runCommand } from '../../host/command.ts';
 import { nsfsMagic } from '../../host/pod-netns.ts';
 import { type Driver, refusal, type Step } from '../driver.ts';
-import type { Place } from '../place.ts';
+import type { NetnsRunner } from '../netns.ts';
 
 const folder = '/run/netns';
 
@@ -47,7 +47,7 @@ export class NetnsDriver implements Driver<Netns> {
     this.#watcher?.close();
   }
 
-  async plan(_node: Place, wanted: readonly Netns[]): Promise<readonly Step[]> {
+  async plan(_node: NetnsRunner, wanted: readonly Netns[]): Promise<readonly Step[]> {
     const prefix = await prefixOfNode();
     this.#prefix = prefix;
     if (wanted.length > 0) this.#watch(prefix);

@@ -42,7 +42,7 @@ async function unlessTooLong<T>(key: string, read: () => Promise<T | undefined>)
 
 /** Lists a namespace, or one interface in it. The speaker's table is never part of the result. @throws {CommandError} */
 export async function readListing(
-  place: { readonly path: string | undefined; readonly run: typeof runCommand },
+  netns: { readonly path: string | undefined; readonly run: typeof runCommand },
   device?: string,
 ): Promise<Listing> {
   const scope: Scope = device === undefined ? [] : ['dev', device];
@@ -52,9 +52,9 @@ export async function readListing(
       ['address', 'show', ...scope],
       ['route', 'show', 'table', 'all', ...scope],
     ]);
-    return listingOf(await place.run('ip', ['-j', '-batch', '-'], { ...options, input }));
+    return listingOf(await netns.run('ip', ['-j', '-batch', '-'], { ...options, input }));
   };
-  if (place.path !== undefined) return readAll({});
+  if (netns.path !== undefined) return readAll({});
   return (
     (await unlessTooLong(`all ${scope}`, () => readAll({ maxBytes: MAX_LISTING_BYTES }))) ?? readNeededTables(scope)
   );

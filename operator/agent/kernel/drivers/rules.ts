@@ -37,7 +37,7 @@ const protocol = 'kernel';
 export const ruleDriver: Driver<Rule> = {
   kinds: ['Rule'],
   subjects: () => ['RULE'],
-  async plan(place, wanted) {
+  async plan(netns, wanted) {
     const steps: Step[] = [];
     for (const family of bothFamilies) {
       // Not in a batch: there `ip rule` means IPv4.
@@ -50,10 +50,10 @@ export const ruleDriver: Driver<Rule> = {
         const from = iif === undefined || dport !== undefined ? [] : ['iif', iif];
         const lookup = ['table', table, ...(table === 'main' ? ['suppress_prefixlength', '0'] : [])];
         const args = [flag, 'rule', verb, 'priority', String(priority), ...udp, ...from, ...lookup, ...mark];
-        return { text: `ip ${args.join(' ')}`, run: () => place.run('ip', args) };
+        return { text: `ip ${args.join(' ')}`, run: () => netns.run('ip', args) };
       };
       const own = wanted.filter((rule) => rule.family === family);
-      const json = await place.run('ip', [flag, '-j', '-d', 'rule', 'show']).catch((error: unknown) => {
+      const json = await netns.run('ip', [flag, '-j', '-d', 'rule', 'show']).catch((error: unknown) => {
         // A kernel without rules for this family has none to remove.
         if (own.length > 0 || !/not supported/.test(refusal(error).message)) throw error;
         return '';

@@ -7,7 +7,7 @@ import type { Sysctl } from '../../../../src/kernel/objects.ts';
 import { CommandError } from '../../host/command.ts';
 import { hasIPv6, ignoreMissing, isWritable, setSysctl, writeSysctl } from '../../host/sysctl.ts';
 import type { Driver, Step } from '../driver.ts';
-import type { Place } from '../place.ts';
+import type { NetnsRunner } from '../netns.ts';
 
 /** The driver of settings. */
 export class SysctlDriver implements Driver<Sysctl> {
@@ -33,7 +33,7 @@ export class SysctlDriver implements Driver<Sysctl> {
     this.#namespaces.delete(netns);
   }
 
-  async plan({ path: netns }: Place, wanted: readonly Sysctl[]): Promise<readonly Step[]> {
+  async plan({ path: netns }: NetnsRunner, wanted: readonly Sysctl[]): Promise<readonly Step[]> {
     const name = wanted[0]?.in;
     const settings = netns === undefined || name === undefined ? onNode : await this.#open(name, netns);
     return wrong(wanted, settings).map((object) => ({

@@ -4,7 +4,7 @@ import { type Table, tableId, transactionOf } from '../../../../src/kernel/objec
 import { getOrCreate } from '../../../../src/store/get-or-create.ts';
 import { CommandError } from '../../host/command.ts';
 import type { Driver, Step } from '../driver.ts';
-import { Place } from '../place.ts';
+import { NetnsRunner } from '../netns.ts';
 import { EditedTable } from './edited-table.ts';
 
 /** Attempts to write a table while another program changes it, too. Its next change starts the next attempts. */
@@ -46,27 +46,27 @@ export class TableDriver implements Driver<Table> {
     return this.#distrust(line === '' ? tables : []) || hooked.length > 0;
   }
 
-  async plan(place: Place, wanted: readonly Table[]): Promise<readonly Step[]> {
+  async plan(netns: NetnsRunner, wanted: readonly Table[]): Promise<readonly Step[]> {
     const steps: Step[] = [];
     const unsure = wanted.filter((table) => this.#unsureOfLinks.delete(table));
     // The pass may have read the links before the event.
-    if (unsure.length > 0) place.forget();
+    if (unsure.length > 0) netns.forget();
     for (const object of wanted) {
       if (object.content) {
         const edited = getOrCreate(this.#edited, tableId(object), () => new EditedTable());
-        steps.push(...(await edited.plan(place, object, object.content)));
+        steps.push(...(await edited.plan(netns, object, object.content)));
         continue;
       }
       const written = this.#written.get(object);
-      if (written && place.path === undefined && this.#trusted.has(object) && !unsure.includes(object)) continue;
-      const links = object.hooks && (await place.network()).links;
+      if (written && netns.path === undefined && this.#trusted.has(object) && !unsure.includes(object)) continue;
+      const links = object.hooks && (await netns.network()).links;
       const hooks = object.hooks?.filter(({ device }) => links?.has(device));
       const input = transactionOf(hooks ? { ...object, hooks } : object);
-      if (written?.input === input && (await this.#read(place, object)) === written.shown) continue;
+      if (written?.input === input && (await this.#read(netns, object)) === written.shown) continue;
       this.#trusted.delete(object);
-      steps.push({ object, text: `write table ${object.name}`, run: () => this.#write(place, object, input) });
+      steps.push({ object, text: `write table ${object.name}`, run: () => this.#write(netns, object, input) });
     }
-    if (place.path !== undefined) return steps;
+    if (netns.path !== undefined) return steps;
     // No event is matched with a table that is not wanted, and a feature may return the same object again.
     this.#distrust(this.#wantedBefore.filter((table) => !wanted.includes(table)));
     this.#wantedBefore = wanted;
@@ -87,17 +87,17 @@ export class TableDriver implements Driver<Table> {
     return tables.filter((table) => this.#trusted.delete(table)).length > 0;
   }
 
-  async #write(place: Place, table: Table, input: string): Promise<void> {
+  async #write(netns: NetnsRunner, table: Table, input: string): Promise<void> {
     const last = this.#written.get(table);
     let before = last?.input === input ? last.shown : undefined;
     this.#written.delete(table);
-    if (place.path === undefined) this.#present?.add(tableId(table));
+    if (netns.path === undefined) this.#present?.add(tableId(table));
     for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
       // Levels of control groups count from the namespace of the process that writes the rule.
       const cgroups = `--cgroup=/proc/${process.ppid || 1}/ns/cgroup`;
-      if (table.namesCgroups) await place.run('nsenter', [cgroups, 'nft', '-f', '-'], { input });
-      else await place.run('nft', ['-f', '-'], { input });
-      const shown = await this.#read(place, table);
+      if (table.namesCgroups) await netns.run('nsenter', [cgroups, 'nft', '-f', '-'], { input });
+      else await netns.run('nft', ['-f', '-'], { input });
+      const shown = await this.#read(netns, table);
       // A program that has changed it may do so again before either listing, so only two equal listings in a row count.
       if (shown !== '' && shown === (before ?? shown)) {
         this.#written.set(table, { input, shown });
@@ -109,10 +109,10 @@ export class TableDriver implements Driver<Table> {
   }
 
   /** A table as nft prints it, without counters and the sets that packets fill; empty when there is none. */
-  async #read(place: Place, table: Table): Promise<string> {
+  async #read(netns: NetnsRunner, table: Table): Promise<string> {
     this.#trusted.add(table);
     try {
-      const text = await place.run('nft', ['-s', 'list', 'table', ...tableId(table).split(' ')]);
+      const text = await netns.run('nft', ['-s', 'list', 'table', ...tableId(table).split(' ')]);
       return text.replace(/^\tset \S+ \{\n(?:\t\t.*\n)*/gm, (set) => (set.includes('flags dynamic') ? '' : set));
     } catch (error) {
       this.#trusted.delete(table);
@@ -124,7 +124,7 @@ export class TableDriver implements Driver<Table> {
 
 /** Family and name of the tables that the reconciler keeps on the node. */
 export async function ourTables(): Promise<readonly string[]> {
-  const text = await new Place().run('nft', ['list', 'tables']);
+  const text = await new NetnsRunner().run('nft', ['list', 'tables']);
   return [...text.matchAll(/^table (\S+ (\S+))$/gm)].flatMap(([, id = '', name = '']) =>
     isOurTable(name) && id !== namesTable && id !== nicShieldTable ? id : [],
   );
@@ -132,5 +132,5 @@ export async function ourTables(): Promise<readonly string[]> {
 
 /** Deletes a table of the node if it exists, by its family and name. */
 export async function deleteTable(id: string): Promise<void> {
-  await new Place().run('nft', ['-f', '-'], { input: `table ${id}\ndelete table ${id}\n` });
+  await new NetnsRunner().run('nft', ['-f', '-'], { input: `table ${id}\ndelete table ${id}\n` });
 }

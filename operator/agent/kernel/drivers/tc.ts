@@ -5,7 +5,7 @@ import type { Qdisc, Redirect } from '../../../../src/kernel/objects.ts';
 import { isRedirected, type QdiscJson, qdiscCommand, redirectCommands } from '../../../../src/kernel/tc.ts';
 import { isMissingDevice } from '../../host/command.ts';
 import { type Driver, refusal, type Step } from '../driver.ts';
-import type { Place } from '../place.ts';
+import type { NetnsRunner } from '../netns.ts';
 
 const deviceIn = (line: string): string | undefined => / dev (\S+)/.exec(line)?.[1];
 
@@ -20,9 +20,9 @@ export const qdiscDriver: Driver<Qdisc> = {
       line === '' ||
       (/^(deleted )?qdisc .* root /.test(line) && objects.some(({ device }) => device === deviceIn(line))),
   },
-  async plan(place, wanted) {
+  async plan(netns, wanted) {
     if (wanted.length === 0) return [];
-    const shown = parseList<QdiscJson>(await place.run('tc', ['-j', '-r', 'qdisc', 'show']));
+    const shown = parseList<QdiscJson>(await netns.run('tc', ['-j', '-r', 'qdisc', 'show']));
     return wanted.flatMap((object) => {
       const command = qdiscCommand(
         object,
@@ -30,7 +30,7 @@ export const qdiscDriver: Driver<Qdisc> = {
       );
       // A DEL may have removed the link, which then needs nothing.
       const run = () =>
-        place.run('tc', command ?? []).catch((error: unknown) => isMissingDevice(error) || Promise.reject(error));
+        netns.run('tc', command ?? []).catch((error: unknown) => isMissingDevice(error) || Promise.reject(error));
       return command ? [{ object, text: `tc ${command.join(' ')}`, run }] : [];
     });
   },
@@ -45,23 +45,23 @@ export const redirectDriver: Driver<Redirect> = {
     program: 'tc',
     hears: (line, objects) => line === '' || objects.some(({ from }) => from === deviceIn(line)),
   },
-  async plan(place, wanted) {
+  async plan(netns, wanted) {
     const steps: Step[] = [];
     for (const object of wanted) {
       const { from, to } = object;
-      const { links } = await place.network();
+      const { links } = await netns.network();
       if (!links.has(from) || !links.has(to)) {
         const missing = links.has(from) ? `${to}, which gets the copies,` : from;
         steps.push({ object, problem: `Interface ${missing} does not exist.` });
-      } else if (!isRedirected(object, await place.run('tc', ['filter', 'show', 'dev', from, 'ingress'])))
-        steps.push({ object, text: `redirect ${from} to ${to}`, run: () => redirect(place, object) });
+      } else if (!isRedirected(object, await netns.run('tc', ['filter', 'show', 'dev', from, 'ingress'])))
+        steps.push({ object, text: `redirect ${from} to ${to}`, run: () => redirect(netns, object) });
     }
     return steps;
   },
 };
 
-async function redirect(place: Place, object: Redirect): Promise<void> {
+async function redirect(netns: NetnsRunner, object: Redirect): Promise<void> {
   // Earlier filters go with the hook, if there is one.
-  await place.run('tc', ['qdisc', 'delete', 'dev', object.from, 'clsact']).catch(refusal);
-  await place.run('tc', ['-batch', '-'], { input: batchText(redirectCommands(object)) });
+  await netns.run('tc', ['qdisc', 'delete', 'dev', object.from, 'clsact']).catch(refusal);
+  await netns.run('tc', ['-batch', '-'], { input: batchText(redirectCommands(object)) });
 }

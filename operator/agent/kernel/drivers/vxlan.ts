@@ -3,7 +3,7 @@ import { batchText } from '../../../../src/kernel/batch.ts';
 import { parseList } from '../../../../src/kernel/listings.ts';
 import type { Vxlan, VxlanPeers } from '../../../../src/kernel/objects.ts';
 import type { Driver, Step } from '../driver.ts';
-import type { Place } from '../place.ts';
+import type { NetnsRunner } from '../netns.ts';
 
 /** The parts of `ip -j -d link show` that are read. */
 type LinkJson = {
@@ -40,11 +40,11 @@ export class VxlanDriver implements Driver<Vxlan> {
     return this.#hasRival;
   }
 
-  async plan(place: Place, [object]: readonly Vxlan[]): Promise<readonly Step[]> {
+  async plan(netns: NetnsRunner, [object]: readonly Vxlan[]): Promise<readonly Step[]> {
     this.#hasRival = false;
     if (!object) return [];
     const { name, vni, port, address, mac } = object;
-    const all = parseList<LinkJson>(await place.run('ip', ['-j', '-d', 'link', 'show', 'type', 'vxlan']));
+    const all = parseList<LinkJson>(await netns.run('ip', ['-j', '-d', 'link', 'show', 'type', 'vxlan']));
     const own = all.find(({ ifname }) => ifname === name)?.linkinfo?.info_data;
     if (own?.id === vni && own.port === port && own.local === address && own.learning !== true) return [];
     const rival = all.find(({ ifname, linkinfo: { info_data: data } = {} }) => {
@@ -57,7 +57,7 @@ export class VxlanDriver implements Driver<Vxlan> {
     }
     const tunnel = ['type', 'vxlan', 'id', String(vni), 'dstport', String(port), 'local', address, 'nolearning'];
     return [
-      ...((await place.network()).links.has(name) ? [{ object, ip: ['link', 'delete', 'dev', name] }] : []),
+      ...((await netns.network()).links.has(name) ? [{ object, ip: ['link', 'delete', 'dev', name] }] : []),
       { object, ip: ['link', 'add', 'name', name, 'address', mac, ...tunnel] },
     ];
   }
@@ -84,12 +84,12 @@ export class VxlanPeersDriver implements Driver<VxlanPeers> {
     return this.#polls % POLLS === 0;
   }
 
-  async plan(place: Place, [object]: readonly VxlanPeers[]): Promise<readonly Step[]> {
+  async plan(netns: NetnsRunner, [object]: readonly VxlanPeers[]): Promise<readonly Step[]> {
     // The drivers before this one report a missing device.
-    if (!object || !(await place.network()).links.has(object.device)) return [];
+    if (!object || !(await netns.network()).links.has(object.device)) return [];
     const on = ['dev', object.device];
-    const neighbours = parseList<NeighbourJson>(await place.run('ip', ['-j', '-4', 'neigh', 'show', ...on]));
-    const entries = parseList<EntryJson>(await place.run('bridge', ['-j', 'fdb', 'show', ...on]));
+    const neighbours = parseList<NeighbourJson>(await netns.run('ip', ['-j', '-4', 'neigh', 'show', ...on]));
+    const entries = parseList<EntryJson>(await netns.run('bridge', ['-j', 'fdb', 'show', ...on]));
     const permanent = new Map(
       neighbours.filter(({ state }) => state?.includes('PERMANENT')).map(({ dst, lladdr }) => [dst, lladdr]),
     );
@@ -108,7 +108,7 @@ export class VxlanPeersDriver implements Driver<VxlanPeers> {
         .map(({ nextHop, mac }) => ['neigh', 'replace', nextHop, 'lladdr', mac, ...on, 'nud', 'permanent']),
       ...[...permanent.keys()].filter((each) => !nextHops.has(each)).map((each) => ['neigh', 'delete', each, ...on]),
     ];
-    const run = () => place.run('bridge', ['-batch', '-'], { input: batchText(bridge) });
+    const run = () => netns.run('bridge', ['-batch', '-'], { input: batchText(bridge) });
     const text = `change ${bridge.length} forwarding entries of ${object.device}`;
     return [...(bridge.length === 0 ? [] : [{ object, text, run }]), ...ip.map((words) => ({ object, ip: words }))];
   }

@@ -83,16 +83,16 @@ export const tunnelRoutesDriver: Driver<TunnelRoutes> = {
     ...new Set(routes.map(({ device }) => device)),
     'ADDR',
   ],
-  plan: async (place, [object]) => diffTunnelRoutes(object, await place.network()),
+  plan: async (netns, [object]) => diffTunnelRoutes(object, await netns.network()),
 };
 
 /** The MTU of routes, on the node and in pods. */
 export const routeMtuDriver: Driver<RouteMtu> = {
   kinds: ['RouteMtu'],
   subjects: ({ device }) => [device],
-  async plan(place, wanted) {
+  async plan(netns, wanted) {
     if (wanted.length === 0) return [];
-    const { routes } = await readListing(place);
+    const { routes } = await readListing(netns);
     return wanted.flatMap((object) => diffRouteMtu(object, routes));
   },
 };

@@ -10,7 +10,7 @@ import type { ZoneLimits } from '../../../../src/kernel/objects.ts';
 import { measures, TABLE_POLL_MS, tableUse } from '../../connections/table-use.ts';
 import { askSwitch } from '../../host/control-socket.ts';
 import type { Driver, Step } from '../driver.ts';
-import type { Place } from '../place.ts';
+import type { NetnsRunner } from '../netns.ts';
 
 /**
  * The share of the table that a pod may add while limits apply. A connection that leaves through the node has two more entries in the node's
@@ -39,7 +39,7 @@ export class ZoneLimitDriver implements Driver<ZoneLimits> {
     clearInterval(this.#poll);
   }
 
-  async plan(_place: Place, [object]: readonly ZoneLimits[]): Promise<readonly Step[]> {
+  async plan(_place: NetnsRunner, [object]: readonly ZoneLimits[]): Promise<readonly Step[]> {
     clearInterval(this.#poll);
     if (!object) return [];
     const { datapath, zones } = object;

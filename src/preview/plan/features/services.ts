@@ -1,13 +1,13 @@
 /** What a plan changes about the ways to a pod's Services. */
 
-import { closedDoors, closedDoorText } from '../../doors.ts';
+import { closedEntryPoints, closedEntryPointText } from '../../entry-points.ts';
 import { type Change, type Effect, lose, type PlanFeature, without } from '../feature.ts';
 
-export const servicesPlan: PlanFeature = { podEffects: doorEffects };
+export const servicesPlan: PlanFeature = { podEffects: entryPointEffects };
 
 /** The node ports and load balancers that the pod's policies now close. */
-function doorEffects({ before, after }: Change, key: string): readonly Effect[] {
-  const closed = closedDoors(after, key).map(closedDoorText);
-  const earlier = closed.length > 0 ? closedDoors(before, key).map(closedDoorText) : [];
+function entryPointEffects({ before, after }: Change, key: string): readonly Effect[] {
+  const closed = closedEntryPoints(after, key).map(closedEntryPointText);
+  const earlier = closed.length > 0 ? closedEntryPoints(before, key).map(closedEntryPointText) : [];
   return without([...new Set(closed)], earlier).map(lose);
 }

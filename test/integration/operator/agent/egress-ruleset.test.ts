@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { TableDriver } from '../../../../operator/agent/kernel/drivers/tables.ts';
-import { Place } from '../../../../operator/agent/kernel/place.ts';
+import { NetnsRunner } from '../../../../operator/agent/kernel/netns.ts';
 import { type Table, transactionOf } from '../../../../src/kernel/objects.ts';
 import { egressKernel } from '../../../../src/node/egress/kernel.ts';
 import type { AgentInputs } from '../../../../src/node/facts.ts';
@@ -162,7 +162,7 @@ table inet subnetes {
       const strict = { ...one, status: { forwardedCidrs: ['100.64.128.0/17', 'fd00:100:64::8000/113'] } };
       const tables = tablesOf(strict, attached(['a', 'ovn0', '100.64.0.2']))!;
       const driver = new TableDriver();
-      const plan = () => driver.plan(new Place(netns.path), tables);
+      const plan = () => driver.plan(new NetnsRunner(netns.path), tables);
       for (const step of await plan()) if ('run' in step) await step.run();
       netns.exec('nft', 'add element inet subnetes masqueraded-ipv4 { 172.17.0.2 . 10.1.0.5, 172.17.0.3 . 10.1.0.5 }');
       assert.equal((await plan()).length, 0);

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { makeNetns, type TestNetns } from '../../../support/operator/agent/netns.ts';
 
-const module = fileURLToPath(new URL('../../../../operator/agent/uplinks/network-card.ts', import.meta.url));
+const module = fileURLToPath(new URL('../../../../operator/agent/uplinks/nic.ts', import.meta.url));
 const [nodeAddress, router] = ['192.0.2.11', '192.0.2.1'];
 
 describe('a neighbour', function () {

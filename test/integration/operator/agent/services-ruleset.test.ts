@@ -10,13 +10,13 @@ import { transactionOf } from '../../../../src/kernel/objects.ts';
 import { hasShapeOf } from '../../../../src/kernel/table-content.ts';
 import { silentLog } from '../../../../src/log.ts';
 import { servicesTableOf } from '../../../../src/node/services/kernel.ts';
-import type { Forward, NodeServices, Way } from '../../../../src/node/services/node-services.ts';
+import type { Forward, ForwardAction, NodeServices } from '../../../../src/node/services/node-services.ts';
 import { withoutFib } from '../../../../src/node/services/without-fib.ts';
 import { makeNetns } from '../../../support/operator/agent/netns.ts';
 
-const to = (hidden: boolean, affine: boolean, ...targets: readonly string[]): Way => ({
+const to = (hasSnat: boolean, affine: boolean, ...targets: readonly string[]): ForwardAction => ({
   to: targets.map((address) => ({ address, port: 8080 })),
-  hidden,
+  hasSnat,
   affine: affine && { scope: 'web', seconds: 60 },
 });
 const four = { family: 'ipv4', protocol: 'TCP', port: 80 } as const;

@@ -6,7 +6,7 @@ import { ConnectionReconciler } from '../../../../operator/agent/connections/rec
 import { nodeTables } from '../../../../operator/agent/connections/tables.ts';
 import { silentLog } from '../../../../src/log.ts';
 import { forwardedUdpFlows } from '../../../../src/node/connections/forwarded-udp.ts';
-import type { Forward } from '../../../../src/node/services/ways.ts';
+import type { Forward } from '../../../../src/node/services/forward-actions.ts';
 import { simulate } from '../../../../src/preview/simulation.ts';
 import { makeNetns } from '../../../support/operator/agent/netns.ts';
 
@@ -38,7 +38,7 @@ describe('UDP flows to endpoints that are gone', function () {
         family: 'ipv4',
         protocol: 'UDP',
         port: 30053,
-        inside: { to: [{ address: '10.1.0.5', port: 53 }], affine: false, hidden: true },
+        inside: { to: [{ address: '10.1.0.5', port: 53 }], affine: false, hasSnat: true },
       };
       const [search] = forwardedUdpFlows.searches(
         [],

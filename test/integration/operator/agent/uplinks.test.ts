@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { runCommand } from '../../../../operator/agent/host/command.ts';
 import { Uplinks } from '../../../../operator/agent/uplinks/uplinks.ts';
 import { batchText } from '../../../../src/kernel/batch.ts';
-import { bringUp, type Card, merged, takeAway } from '../../../../src/kernel/nic.ts';
-import type { CardAddress, CardRoute } from '../../../../src/kernel/objects.ts';
+import { bringUp, merged, type Nic, takeAway } from '../../../../src/kernel/nic.ts';
+import type { NicAddress, NicRoute } from '../../../../src/kernel/objects.ts';
 import { silentLog } from '../../../../src/log.ts';
 import type { UplinkFacts, UplinkMemory } from '../../../../src/node/facts.ts';
 import { leaseWarning } from '../../../../src/node/uplinks/findings.ts';
@@ -12,7 +12,7 @@ import { memoryText } from '../../../../src/node/uplinks/uplink.ts';
 import type { Uplink } from '../../../../src/topology/uplinks/provider-networks.ts';
 import { makeNetns } from '../../../support/operator/agent/netns.ts';
 
-const bare: Card = {
+const bare: Nic = {
   index: 5,
   mac: '0a:00:00:00:00:01',
   mtu: 1500,
@@ -22,13 +22,13 @@ const bare: Card = {
   addresses: [],
   routes: [],
 };
-const addresses: readonly CardAddress[] = [
+const addresses: readonly NicAddress[] = [
   { cidr: '192.0.2.11/24', broadcast: '192.0.2.255' },
   { cidr: '192.0.2.12/24' },
   { cidr: '10.0.0.1/32', peer: '10.0.0.2' },
   { cidr: 'fd02::11/64', noRoute: true },
 ];
-const routes: readonly CardRoute[] = [
+const routes: readonly NicRoute[] = [
   { family: 'ipv4', destination: 'default', gateway: '192.0.2.1', metric: 100, protocol: 'dhcp', source: '192.0.2.11' },
   { family: 'ipv4', destination: '203.0.113.7', gateway: 'fe80::1', onlink: true, mtu: 1300 },
   { family: 'ipv6', destination: 'fd02::/64', protocol: 'kernel', metric: 100 },
@@ -55,7 +55,7 @@ describe('a NIC that moves into a bridge', () => {
   });
 
   it('changes only what is missing', () => {
-    const seen: Card = { ...bare, up: true, addresses: addresses.slice(0, 3), routes: routes.slice(1) };
+    const seen: Nic = { ...bare, up: true, addresses: addresses.slice(0, 3), routes: routes.slice(1) };
     assert.deepEqual(bringUp('eth1', seen, addresses, routes), [
       ['address', 'replace', 'fd02::11/64', 'dev', 'eth1', 'nodad', 'noprefixroute'],
       ['route', 'replace', '0.0.0.0/0', 'via', '192.0.2.1', 'dev', 'eth1', 'proto', 'dhcp', 'src', '192.0.2.11'].concat(
@@ -67,7 +67,7 @@ describe('a NIC that moves into a bridge', () => {
   });
 
   it('loses its addresses in reverse order, and no others', () => {
-    const seen: Card = { ...bare, addresses: [...addresses, { cidr: '198.51.100.1/24' }] };
+    const seen: Nic = { ...bare, addresses: [...addresses, { cidr: '198.51.100.1/24' }] };
     assert.deepEqual(
       takeAway('eth1', seen, addresses.slice(0, 2)).map((words) => words.join(' ')),
       ['address delete 192.0.2.12/24 dev eth1', 'address delete 192.0.2.11/24 dev eth1'],
@@ -80,9 +80,7 @@ describe('a NIC that moves into a bridge', () => {
     const module = new URL('../../../../operator/agent/kernel/drivers/ip.ts', import.meta.url).href;
     const warning = (): string | undefined => {
       const script = `console.log(JSON.stringify(await (await import('${module}')).observeCard('eth1')))`;
-      const card: Card = JSON.parse(
-        node.exec(process.execPath, '--import', 'tsx', '--input-type=module', '-e', script),
-      );
+      const card: Nic = JSON.parse(node.exec(process.execPath, '--import', 'tsx', '--input-type=module', '-e', script));
       const rest = { interface: 'eth1', step: 'moved', offloads: [], neighbours: [], attempt: '' } as const;
       return leaseWarning({ ...card, ...rest }, 'br-ext');
     };
@@ -98,7 +96,7 @@ describe('a NIC that moves into a bridge', () => {
   });
 
   it('keeps the addresses that it had, and those that it got since', () => {
-    const later: Card = { ...bare, addresses: [addresses[1]!, { cidr: '198.51.100.1/24' }], routes: [routes[3]!] };
+    const later: Nic = { ...bare, addresses: [addresses[1]!, { cidr: '198.51.100.1/24' }], routes: [routes[3]!] };
     const all = merged({ addresses: addresses.slice(0, 2), routes: routes.slice(0, 1) }, later);
     assert.deepEqual(
       all.addresses.map(({ cidr }) => cidr),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type ContainerState, type PodState, podTrouble } from '../../../../operator/cli/cluster/pod-trouble.ts';
-import { folderCure } from '../../../../operator/cli/install/ready-nodes.ts';
+import { folderFix } from '../../../../operator/cli/install/ready-nodes.ts';
 
 const pod = (container: Partial<ContainerState>): PodState =>
   ({
@@ -51,8 +51,8 @@ describe('the cause why a pod does not run', () => {
   });
 
   it('names the flag for the folder in which the runtime looks', () => {
-    assert.match(folderCure('failed to find plugin "subnetes" in path [/snap/bin]', {}), /--cni-bin-dir \/snap\/bin$/);
-    assert.equal(folderCure('failed to find plugin "subnetes" in path [/opt/cni/bin]', {}), '');
-    assert.match(folderCure('cni plugin not initialized', { cni: { confDir: '/wrong' } }), /\/wrong: .*--cni-conf-dir/);
+    assert.match(folderFix('failed to find plugin "subnetes" in path [/snap/bin]', {}), /--cni-bin-dir \/snap\/bin$/);
+    assert.equal(folderFix('failed to find plugin "subnetes" in path [/opt/cni/bin]', {}), '');
+    assert.match(folderFix('cni plugin not initialized', { cni: { confDir: '/wrong' } }), /\/wrong: .*--cni-conf-dir/);
   });
 });

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { transactionOf } from '../../../../../src/kernel/objects.ts';
 import { contentCommands } from '../../../../../src/kernel/table-content.ts';
 import { servicesTableOf } from '../../../../../src/node/services/kernel.ts';
-import type { Forward, Way } from '../../../../../src/node/services/node-services.ts';
+import type { Forward, ForwardAction } from '../../../../../src/node/services/node-services.ts';
 import { TestNode } from '../../../../support/operator/agent/kernel/test-node.ts';
 import { eventually } from '../../../../support/packets/traffic.ts';
 
@@ -24,7 +24,7 @@ const nodePort = (port: number, endings: readonly number[], seconds?: number): F
   families.map((family) => {
     const to = endings.map((ending) => ({ address: `${prefixes[family]}${ending}`, port: 8080 }));
     const affine = seconds !== undefined && { scope: String(port), seconds };
-    const way: Way = to.length === 0 ? 'reject' : { to, affine, hidden: false };
+    const way: ForwardAction = to.length === 0 ? 'reject' : { to, affine, hasSnat: false };
     return { family, protocol: 'TCP', port, inside: way, outside: way };
   });
 

@@ -22,8 +22,8 @@ export type Owners = ReadonlyMap<string, readonly KernelObject[]>;
 /** A node link with this number. */
 export const nodeLink = (vpc: string, number: number): NodeLink => ({
   vpc,
-  devices: { port: `vpcport${number}`, cable: `vpclink${number}` },
-  cable: {
+  devices: { port: `vpcport${number}`, veth: `vpclink${number}` },
+  veth: {
     node: { ipv4: `169.254.64.${4 * number + 1}`, ipv6: `fdc7:9b1e:5ad2:2::${4 * number + 1}` },
     link: { ipv4: `169.254.64.${4 * number + 2}`, ipv6: `fdc7:9b1e:5ad2:2::${4 * number + 2}` },
   },

@@ -11,10 +11,10 @@ import { familyOf } from '../../net/address.ts';
 import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import { hostPort } from '../../net/text.ts';
+import type { Forward, ForwardAction, Target } from '../../node/services/forward-actions.ts';
+import { appliesSnat } from '../../node/services/forward-actions.ts';
 import { hostPorts } from '../../node/services/host-ports.ts';
 import { serviceOnNode } from '../../node/services/service-on-node.ts';
-import type { Forward, Target, Way } from '../../node/services/ways.ts';
-import { appliesSnat } from '../../node/services/ways.ts';
 import type { World } from '../../store/store.ts';
 import { forwardedRanges, forwardingAddress } from '../../topology/join-network/enforcement.ts';
 import { attachedVpcs } from '../../topology/join-network/join-network.ts';
@@ -36,8 +36,8 @@ export interface Passage {
   readonly isIdle?: true;
 }
 
-/** A question about a door, with the passages of the nodes. */
-export interface DoorQuestion {
+/** A question about an entry point, with the passages of the nodes. */
+export interface EntryPointQuestion {
   /** Such as `198.51.100.7 asks Service shop/web at node port TCP 30080`. */
   readonly title: string;
   /** The node whose answer counts; absent if the client may come to any. */
@@ -51,7 +51,7 @@ export interface DoorQuestion {
 const MAX_NODES = 40;
 
 /** A port of a Service or a pod. Without an address it is at those of the nodes. */
-interface Door {
+interface EntryPoint {
   readonly owner: End & { readonly key: string };
   readonly address?: string;
   readonly port: number;
@@ -63,15 +63,15 @@ interface Asking {
   readonly client: End;
   readonly to: string;
   readonly protocol: Forward['protocol'];
-  readonly door: Door;
+  readonly entryPoint: EntryPoint;
 }
 
-/** The question; a packet if a Gateway is the door; `undefined` if a pod asks, or if the namespace has no such door. */
-export function doorQuestion(
+/** The question; a packet if a Gateway is the entry point; `undefined` if a pod asks, or if the namespace has no such entry point. */
+export function entryPointQuestion(
   world: World<Inputs>,
   namespace: string,
   packet: InspectionPacket,
-): DoorQuestion | Packet | undefined {
+): EntryPointQuestion | Packet | undefined {
   const { protocol, port } = packet;
   const to = canonicalAddress(packet.to);
   const mayKnow = (key: string): boolean => namespace === systemNamespace || key.startsWith(`${namespace}/`);
@@ -80,12 +80,12 @@ export function doorQuestion(
   if (!client || !mayKnow(sender) || protocol === 'ICMP' || port === undefined) return undefined;
   if (familyOf(client.address) !== familyOf(to)) return undefined;
   const entered = nodeWith(world, to);
-  const door =
+  const entryPoint =
     entered === undefined
-      ? serviceDoor(world, world.all('Service').filter(mayKnow), client, { to, protocol, port })
-      : nodeDoor(world, entered, { to, protocol, port });
-  if (!door || !mayKnow(door.owner.key)) return undefined;
-  const { owner, address, route } = door;
+      ? serviceEntryPoint(world, world.all('Service').filter(mayKnow), client, { to, protocol, port })
+      : nodeEntryPoint(world, entered, { to, protocol, port });
+  if (!entryPoint || !mayKnow(entryPoint.owner.key)) return undefined;
+  const { owner, address, route } = entryPoint;
   const serving = route && client.kind === 'Outside' ? world.derive(gatewayServing, owner.key) : undefined;
   if (address !== undefined && serving?.state === 'served' && serving.addresses.includes(address))
     return gatewayPacket(serving, { from: client, to: { ...owner, address }, protocol, port });
@@ -99,11 +99,11 @@ export function doorQuestion(
     node && !world.derive(isForeign, node) ? node : [],
   );
   if (nodes.length === 0 || (asked !== undefined && nodes[0] !== asked)) return undefined;
-  const place = address === undefined ? `${route ? 'node' : 'host'} port ${door.port}` : hostPort(address, port);
+  const place = address === undefined ? `${route ? 'node' : 'host'} port ${entryPoint.port}` : hostPort(address, port);
   return {
     title: `${client.key ? `node ${client.key}` : client.address} asks ${owner.kind} ${owner.key} at ${place} (${protocol})`,
     asked,
-    passages: nodes.slice(0, MAX_NODES).map((node) => passageAt({ world, client, to, protocol, door }, node)),
+    passages: nodes.slice(0, MAX_NODES).map((node) => passageAt({ world, client, to, protocol, entryPoint }, node)),
     omitted: Math.max(0, nodes.length - MAX_NODES),
   };
 }
@@ -130,15 +130,20 @@ type Called = Pick<Asking, 'to' | 'protocol'> & { readonly port: number };
 const routesFor = (world: World<Inputs>, key: string, { to, protocol }: Called): readonly ServiceRoute[] =>
   world.derive(serviceRoutes, key).filter((route) => route.protocol === protocol && route.family === familyOf(to));
 
-function nodeDoor(world: World<Inputs>, node: string, called: Called): Door | undefined {
+function nodeEntryPoint(world: World<Inputs>, node: string, called: Called): EntryPoint | undefined {
   const { to, protocol, port } = called;
   const owner = behindNodePort(world, node, to, protocol, port);
   const routes = owner?.kind === 'Service' ? routesFor(world, owner.key, called) : [];
   return owner && { owner, port, route: routes.find(({ nodePort }) => nodePort === port) };
 }
 
-/** For a client outside, a ClusterIP stands for the way in that its Service has: an outer address, or else the node port. */
-function serviceDoor(world: World<Inputs>, keys: readonly string[], client: End, called: Called): Door | undefined {
+/** For a client outside, a ClusterIP stands for the entry point that its Service has: an outer address, or else the node port. */
+function serviceEntryPoint(
+  world: World<Inputs>,
+  keys: readonly string[],
+  client: End,
+  called: Called,
+): EntryPoint | undefined {
   const { to, port } = called;
   for (const key of keys) {
     const service = world.get('Service', key)!;
@@ -157,20 +162,20 @@ function serviceDoor(world: World<Inputs>, keys: readonly string[], client: End,
   return undefined;
 }
 
-/** The rule of a node for the door, as its table finds it: by the address first. */
-function forwardAt({ world, to, protocol, door }: Asking, node: string): Forward | undefined {
-  const { key } = door.owner;
-  const all = door.route ? world.derive(serviceOnNode, node, key).forwards : world.derive(hostPorts, node, key);
+/** The rule of a node for the entry point, as its table finds it: by the address first. */
+function forwardAt({ world, to, protocol, entryPoint }: Asking, node: string): Forward | undefined {
+  const { key } = entryPoint.owner;
+  const all = entryPoint.route ? world.derive(serviceOnNode, node, key).forwards : world.derive(hostPorts, node, key);
   const own = all.filter(
-    (each) => each.family === familyOf(to) && each.protocol === protocol && each.port === door.port,
+    (each) => each.family === familyOf(to) && each.protocol === protocol && each.port === entryPoint.port,
   );
-  const exact = door.address ?? (door.route ? undefined : to);
-  return own.find(({ address }) => address === exact) ?? own.find(({ address }) => address === door.address);
+  const exact = entryPoint.address ?? (entryPoint.route ? undefined : to);
+  return own.find(({ address }) => address === exact) ?? own.find(({ address }) => address === entryPoint.address);
 }
 
 function passageAt(asking: Asking, node: string): Passage {
-  const { world, client, door } = asking;
-  const { kind, key } = door.owner;
+  const { world, client, entryPoint } = asking;
+  const { kind, key } = entryPoint.owner;
   const ending = (verdict: Ending['verdict'], cause: string): Passage => ({
     node,
     outcome: {
@@ -179,13 +184,13 @@ function passageAt(asking: Asking, node: string): Passage {
       by: [[kind, key]],
     },
   });
-  const service = door.route && world.get('Service', key);
+  const service = entryPoint.route && world.get('Service', key);
   const isOwn = client.key === node;
-  const sources = !isOwn && service?.ingressIPs.includes(door.address ?? '') ? service.sourceRanges : [];
+  const sources = !isOwn && service?.ingressIPs.includes(entryPoint.address ?? '') ? service.sourceRanges : [];
   const ranges = parseCidrs(sources);
   if (sources.length > 0 && !isInRanges(ranges, client.address))
     return ending('Dropped', `its loadBalancerSourceRanges leave out ${client.address}`);
-  const isClusterIP = service?.clusterIPs.includes(door.address ?? '');
+  const isClusterIP = service?.clusterIPs.includes(entryPoint.address ?? '');
   if (isClusterIP && !isOwn)
     return ending(
       'Dropped',
@@ -193,37 +198,39 @@ function passageAt(asking: Asking, node: string): Passage {
     );
   if (service && nodesServing(world, key)?.includes(node) === false) {
     const cause = 'exposedNodeSelector of its Vpc does not select this node';
-    if (!isOwn || door.address === undefined) return { ...ending('Dropped', cause), isIdle: true };
+    if (!isOwn || entryPoint.address === undefined) return { ...ending('Dropped', cause), isIdle: true };
     return { node, outcome: { verdict: 'Left', text: `Another node must serve it, because ${cause}.`, by: [] } };
   }
   const forward = forwardAt(asking, node);
   // A node needs no rule for a ClusterIP whose endpoint OVN chooses.
-  const byOvn: Way | undefined = door.route?.cluster.length
-    ? { to: door.route.cluster, affine: false, hidden: true }
+  const byOvn: ForwardAction | undefined = entryPoint.route?.cluster.length
+    ? { to: entryPoint.route.cluster, affine: false, hasSnat: true }
     : undefined;
-  const way = isOwn ? (forward?.inside ?? byOvn) : forward?.outside;
-  if (way === 'reject') return ending('Rejected', 'it has no ready endpoint');
-  if (way === undefined && service)
+  const action = isOwn ? (forward?.inside ?? byOvn) : forward?.outside;
+  if (action === 'reject') return ending('Rejected', 'it has no ready endpoint');
+  if (action === undefined && service)
     return ending(
       'Dropped',
       'nodes do not serve this address for clients outside. Use the type NodePort or LoadBalancer',
     );
   const exposing = service && world.derive(exposingVpc, key);
-  if (way === undefined || (way === 'drop' && service?.nodeReach && exposing === undefined))
+  if (action === undefined || (action === 'drop' && service?.nodeReach && exposing === undefined))
     return ending(
       'Dropped',
       'its Vpc has no nodeAttachment. List a Service in exposedServices of the Vpc or VpcClaim, or use a Gateway',
     );
   const isInternalLocal = service?.internalLocal && isClusterIP;
-  if (way === 'drop' || (isInternalLocal && !door.route?.local.some((each) => each.node === node)))
+  if (action === 'drop' || (isInternalLocal && !entryPoint.route?.local.some((each) => each.node === node)))
     return { ...ending('Dropped', 'its traffic policy is Local, and this node has no ready endpoint'), isIdle: true };
-  if (exposing !== undefined) return { node, outcome: exposedPacket(world, exposing, node, client, way) };
-  const endpoints = way.to.some(({ address }) => service?.clusterIPs.includes(address)) ? door.route!.cluster : way.to;
-  const here = door.route?.local.find((each) => each.node === node);
+  if (exposing !== undefined) return { node, outcome: exposedPacket(world, exposing, node, client, action) };
+  const endpoints = action.to.some(({ address }) => service?.clusterIPs.includes(address))
+    ? entryPoint.route!.cluster
+    : action.to;
+  const here = entryPoint.route?.local.find((each) => each.node === node);
   const target = isInternalLocal && here ? here : endpoints[0]!;
   // With Local, a node that asks another one sends to the endpoint itself.
   const sender = client.key !== undefined && service?.externalLocal ? client.key : node;
-  return { node, outcome: sentOn(asking, sender, target, appliesSnat(way, client.address)) };
+  return { node, outcome: sentOn(asking, sender, target, appliesSnat(action, client.address)) };
 }
 
 function sentOn({ world, client, protocol }: Asking, node: string, target: Target, isHidden: boolean): Packet | Ending {
@@ -237,9 +244,9 @@ function sentOn({ world, client, protocol }: Asking, node: string, target: Targe
     };
   const own = sameFamily(joinAddresses(world, vpc, node), target.address) ?? '';
   const second = client.key === node ? undefined : forwardingAddress(world.derive(forwardedRanges, vpc), own);
-  const hiding: End =
+  const snatRules: End =
     second === undefined ? { kind: 'Node', key: node, address: own } : { kind: 'Outside', address: second };
-  const from = isHidden || client.kind === 'Node' ? hiding : client;
+  const from = isHidden || client.kind === 'Node' ? snatRules : client;
   const packet = forwardedPacket(world, vpc, node, { from, to: receiver, protocol, port: target.port });
   return 'reason' in packet ? { verdict: 'Dropped', text: `Dropped: ${packet.message}`, by: [] } : packet;
 }

@@ -13,18 +13,18 @@ import { egressesOfIP } from '../egress/selected-pods.ts';
 import { type GatewayEndpoint, gatewayRoutes } from './gateway-endpoints.ts';
 import { servicesOfGateway } from './gateway-services.ts';
 
-/** Endpoints that are hidden from the same destinations. */
-export interface HiddenEndpoints {
-  /** Ends the keys of their rows; empty if they are hidden from all. */
+/** Endpoints that get SNAT towards the same destinations. */
+export interface SnatEndpoints {
+  /** Ends the keys of their rows; empty if they get SNAT towards all. */
   readonly key: string;
   readonly addresses: readonly string[];
   /** Networks in text; `undefined`: all. */
   readonly from: readonly string[] | undefined;
 }
 
-/** The networks from which the pod of an IP is hidden; `undefined`: all. */
-const hiddenFrom: Derivation<Inputs, readonly string[] | undefined, [ip: string, family: Family]> = {
-  name: 'hiddenFrom',
+/** The networks towards which the pod of an IP gets SNAT; `undefined`: all. */
+const snatDestinations: Derivation<Inputs, readonly string[] | undefined, [ip: string, family: Family]> = {
+  name: 'snatDestinations',
   compute(world, ip, family) {
     const all = [everything(family)];
     const ranges = (texts: readonly string[]): readonly Cidr[] =>
@@ -42,14 +42,14 @@ const hiddenFrom: Derivation<Inputs, readonly string[] | undefined, [ip: string,
 };
 
 /** Sorts endpoints of one family into groups. Those that keep their address everywhere are in none. */
-export function hiddenEndpoints(
+export function snatEndpoints(
   world: World<Inputs>,
   family: Family,
   endpoints: readonly GatewayEndpoint[],
-): readonly HiddenEndpoints[] {
-  const groups = new Map<string, HiddenEndpoints & { addresses: string[] }>();
+): readonly SnatEndpoints[] {
+  const groups = new Map<string, SnatEndpoints & { addresses: string[] }>();
   for (const { ip, address } of endpoints) {
-    const from = world.derive(hiddenFrom, ip, family);
+    const from = world.derive(snatDestinations, ip, family);
     if (from?.length === 0) continue;
     const key = from ? `/${nameHash(...from)}` : '';
     getOrCreate(groups, key, () => ({ key, from, addresses: [] })).addresses.push(address);
@@ -58,8 +58,8 @@ export function hiddenEndpoints(
 }
 
 /** The groups of a Gateway by `protocol/port/family`, for the target ports at which some endpoint keeps its address. */
-export const partlyHidden: Derivation<Inputs, ReadonlyMap<string, readonly HiddenEndpoints[]>> = {
-  name: 'partlyHidden',
+export const partlyWithSnat: Derivation<Inputs, ReadonlyMap<string, readonly SnatEndpoints[]>> = {
+  name: 'partlyWithSnat',
   compute(world, gateway) {
     const ports = new Map<string, { readonly family: Family; readonly all: GatewayEndpoint[] }>();
     for (const key of world.derive(servicesOfGateway, gateway))
@@ -68,8 +68,8 @@ export const partlyHidden: Derivation<Inputs, ReadonlyMap<string, readonly Hidde
           getOrCreate(ports, `${protocol}/${each.port}/${family}`, () => ({ family, all: [] })).all.push(each);
     return new Map(
       [...ports]
-        .filter(([, { family, all }]) => all.some(({ ip }) => world.derive(hiddenFrom, ip, family)))
-        .map(([key, { family, all }]) => [key, hiddenEndpoints(world, family, all)]),
+        .filter(([, { family, all }]) => all.some(({ ip }) => world.derive(snatDestinations, ip, family)))
+        .map(([key, { family, all }]) => [key, snatEndpoints(world, family, all)]),
     );
   },
 };

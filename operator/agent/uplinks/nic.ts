@@ -1,10 +1,10 @@
 /** Steps of the move of a NIC: the proof that its neighbours still answer. */
 import { parseList } from '../../../src/kernel/listings.ts';
-import type { Card } from '../../../src/kernel/nic.ts';
+import type { Nic } from '../../../src/kernel/nic.ts';
 import { CommandError, runCommand } from '../host/command.ts';
 
-/** The neighbours of a card whose answers prove that it is connected: the gateways of its routes, else whom it has spoken with. */
-export async function neighboursOf(device: string, { routes }: Card): Promise<readonly string[]> {
+/** The neighbours of a NIC whose answers prove that it is connected: the gateways of its routes, else whom it has spoken with. */
+export async function neighboursOf(device: string, { routes }: Nic): Promise<readonly string[]> {
   const gateways = [...new Set(routes.flatMap(({ gateway }) => gateway ?? []))];
   const answering = await whoAnswers(device, gateways, 2);
   if (answering.length > 0) return answering;

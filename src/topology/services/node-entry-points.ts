@@ -1,6 +1,6 @@
 /**
  * Node ports and host ports as pods use them under the strict verdict. OVN translates them on the client's own switch, like a ClusterIP. So the
- * policies of both ends see the two pods, and no node hides one from the other. A private Vpc has the node ports of the Services that it exposes.
+ * policies of both ends see the two pods, and no node applies SNAT. A private Vpc has the node ports of the Services that it exposes.
  */
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
@@ -13,14 +13,14 @@ import { isInRanges } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { rangesUsedIn } from '../claims/own-ranges.ts';
 import { exposesServices } from '../egress/egress.ts';
-import { hasStrictDoors } from '../join-network/enforcement.ts';
-import { nodePortsIn } from '../join-network/node-addresses.ts';
+import { hasStrictEntryPoints } from '../join-network/enforcement.ts';
+import { joinPortsIn } from '../join-network/node-addresses.ts';
 import { listingVpcOf } from './offered-services.ts';
 import type { ServiceInVpc } from './service-vpcs.ts';
 import { type Backend, isForwarded } from './services.ts';
 
 /** A port at an address of a node, and where it leads. Without targets it refuses connections. */
-export interface NodeDoor {
+export interface NodeEntryPoint {
   readonly protocol: Protocol;
   readonly address: string;
   readonly port: number;
@@ -39,23 +39,23 @@ interface NodeAddress {
 export const privateVpcs = '(private)';
 
 /** Whether OVN translates any port at the nodes' addresses in a Vpc. */
-export const hasNodeDoors: Derivation<Inputs, boolean, [vpc: string]> = {
-  name: 'hasNodeDoors',
-  compute: (world, vpc) => hasStrictDoors(world, vpc) || exposesServices(world, vpc),
+export const hasNodeEntryPoints: Derivation<Inputs, boolean, [vpc: string]> = {
+  name: 'hasNodeEntryPoints',
+  compute: (world, vpc) => hasStrictEntryPoints(world, vpc) || exposesServices(world, vpc),
 };
 
-function nodesWithDoors(world: World<Inputs>, vpc: string): readonly string[] {
+function nodesWithEntryPoints(world: World<Inputs>, vpc: string): readonly string[] {
   if (vpc === privateVpcs) return world.derive(ownNodes, '');
-  return hasStrictDoors(world, vpc) ? world.derive(nodePortsIn, vpc).map(({ node }) => node) : [];
+  return hasStrictEntryPoints(world, vpc) ? world.derive(joinPortsIn, vpc).map(({ node }) => node) : [];
 }
 
 /** The addresses of the Nodes with a port in a Vpc. One that several have, as behind a NAT, is left out: the network decides where it leads. */
-export const doorAddresses: Derivation<Inputs, ReadonlyMap<string, NodeAddress>> = {
-  name: 'doorAddresses',
+export const entryPointAddresses: Derivation<Inputs, ReadonlyMap<string, NodeAddress>> = {
+  name: 'entryPointAddresses',
   compute(world, vpc) {
     const found = new Map<string, NodeAddress>();
     const shared: string[] = [];
-    for (const node of nodesWithDoors(world, vpc))
+    for (const node of nodesWithEntryPoints(world, vpc))
       for (const address of world.get('Node', node)?.addresses ?? []) {
         const family = familyOf(address);
         if (found.has(address)) shared.push(address);
@@ -67,18 +67,18 @@ export const doorAddresses: Derivation<Inputs, ReadonlyMap<string, NodeAddress>>
 };
 
 /** A derivation of its own, so that a new node concerns no host port of another. */
-const doorAddressesOfNode: Derivation<Inputs, readonly string[], [vpc: string, node: string]> = {
-  name: 'doorAddressesOfNode',
+const entryPointAddressesOfNode: Derivation<Inputs, readonly string[], [vpc: string, node: string]> = {
+  name: 'entryPointAddressesOfNode',
   compute: (world, vpc, node) =>
-    (world.get('Node', node)?.addresses ?? []).filter((address) => world.derive(doorAddresses, vpc).has(address)),
+    (world.get('Node', node)?.addresses ?? []).filter((address) => world.derive(entryPointAddresses, vpc).has(address)),
 };
 
 /** The Services whose node ports do not fit into {@link MAX_NODE_DOORS}. Older ones come first. */
 const servicesPastLimit: Derivation<Inputs, ReadonlySet<string>> = {
-  name: 'servicesPastDoorLimit',
+  name: 'servicesPastEntryPointLimit',
   compute(world, vpc) {
     const addresses = { ipv4: 0, ipv6: 0 };
-    for (const { family } of world.derive(doorAddresses, vpc).values()) addresses[family] += 1;
+    for (const { family } of world.derive(entryPointAddresses, vpc).values()) addresses[family] += 1;
     const services = world.list(servicesByNodePort, '').map((key) => ({ key, service: world.get('Service', key)! }));
     const past = new Set<string>();
     let room = MAX_NODE_DOORS;
@@ -92,11 +92,11 @@ const servicesPastLimit: Derivation<Inputs, ReadonlySet<string>> = {
   },
 };
 
-/** Whether the node ports of a Service are left to the nodes, which hide pods as they hide clients outside. */
-export const isPastDoorLimit: Derivation<Inputs, boolean, [service: string, vpc: string]> = {
-  name: 'isPastDoorLimit',
+/** Whether the node ports of a Service are left to the nodes, which apply SNAT to pods as they do to external clients. */
+export const isPastEntryPointLimit: Derivation<Inputs, boolean, [service: string, vpc: string]> = {
+  name: 'isPastEntryPointLimit',
   compute: (world, key, vpc) =>
-    (vpc === privateVpcs || hasStrictDoors(world, vpc)) && world.derive(servicesPastLimit, vpc).has(key),
+    (vpc === privateVpcs || hasStrictEntryPoints(world, vpc)) && world.derive(servicesPastLimit, vpc).has(key),
 };
 
 /** Whether a private Vpc exposes a Service. */
@@ -106,8 +106,8 @@ export const isExposedBy = (world: World<Inputs>, key: string, vpc: string): boo
 /** The addresses at which all pods of a Vpc have the node ports of a Service. An address that a private Vpc uses itself keeps that meaning. */
 export function nodePortAddresses(world: World<Inputs>, key: string, vpc: string): ReadonlyMap<string, NodeAddress> {
   const scope = isExposedBy(world, key, vpc) ? privateVpcs : vpc;
-  if (world.derive(isPastDoorLimit, key, scope)) return new Map();
-  const all = world.derive(doorAddresses, scope);
+  if (world.derive(isPastEntryPointLimit, key, scope)) return new Map();
+  const all = world.derive(entryPointAddresses, scope);
   return scope === vpc
     ? all
     : new Map([...all].filter(([address]) => !isInRanges(world.derive(rangesUsedIn, vpc), address)));
@@ -116,22 +116,22 @@ export function nodePortAddresses(world: World<Inputs>, key: string, vpc: string
 /** Whether the pods of a private Vpc have the node ports of a Service only at the first InternalIP of their own node, which takes one entry. */
 export const isAtOwnNodeOnly = (world: World<Inputs>, key: string, vpc: string, family: Family): boolean =>
   isExposedBy(world, key, vpc) &&
-  world.derive(isPastDoorLimit, key, privateVpcs) &&
+  world.derive(isPastEntryPointLimit, key, privateVpcs) &&
   !world.derive(usesNodeAddress, vpc, family);
 
 const usesNodeAddress: Derivation<Inputs, boolean, [vpc: string, family: Family]> = {
   name: 'usesNodeAddress',
   compute(world, vpc, family) {
     const ranges = world.derive(rangesUsedIn, vpc);
-    return [...world.derive(doorAddresses, privateVpcs)].some(
+    return [...world.derive(entryPointAddresses, privateVpcs)].some(
       ([address, at]) => at.family === family && isInRanges(ranges, address),
     );
   },
 };
 
 /** Whether {@link isAtOwnNodeOnly} may hold for any Service. */
-export const hasOwnNodeDoors: Derivation<Inputs, boolean> = {
-  name: 'hasOwnNodeDoors',
+export const hasOwnNodeEntryPoints: Derivation<Inputs, boolean> = {
+  name: 'hasOwnNodeEntryPoints',
   compute: (world) => world.derive(isAnyExposing, '') && world.derive(servicesPastLimit, privateVpcs).size > 0,
 };
 
@@ -165,7 +165,11 @@ export function exposedAtNodePort(
 }
 
 /** The node ports of a Service in a Vpc. With `Local`, a node without an endpoint has none: the packet then reaches that node, which drops it. */
-export function nodePortDoors(world: World<Inputs>, key: string, { vpc, routes }: ServiceInVpc): readonly NodeDoor[] {
+export function nodePortEntryPoints(
+  world: World<Inputs>,
+  key: string,
+  { vpc, routes }: ServiceInVpc,
+): readonly NodeEntryPoint[] {
   return routes.flatMap(({ family, protocol, nodePort: port, cluster, local }) => {
     if (port === undefined) return [];
     const isLocal = world.get('Service', key)?.externalLocal === true && cluster.length > 0;
@@ -199,7 +203,7 @@ export function placeOfPod(
 }
 
 /** The host ports of a pod at one address of its node. A node port with the same number comes first, as it does on the node. */
-export function hostPortsAt(world: World<Inputs>, pod: Inputs['Pod'], address: string): readonly NodeDoor[] {
+export function hostPortsAt(world: World<Inputs>, pod: Inputs['Pod'], address: string): readonly NodeEntryPoint[] {
   const family = familyOf(address);
   const own = placeOfPod(world, pod)?.addresses.find((each) => familyOf(each) === family);
   return pod.ports.flatMap(({ protocol, port, hostPort, hostIP }) => {
@@ -211,5 +215,5 @@ export function hostPortsAt(world: World<Inputs>, pod: Inputs['Pod'], address: s
 }
 
 /** The host ports of a pod in its Vpc. */
-export const hostPortDoors = (world: World<Inputs>, pod: Inputs['Pod'], vpc: string): readonly NodeDoor[] =>
-  world.derive(doorAddressesOfNode, vpc, pod.node).flatMap((address) => hostPortsAt(world, pod, address));
+export const hostPortEntryPoints = (world: World<Inputs>, pod: Inputs['Pod'], vpc: string): readonly NodeEntryPoint[] =>
+  world.derive(entryPointAddressesOfNode, vpc, pod.node).flatMap((address) => hostPortsAt(world, pod, address));

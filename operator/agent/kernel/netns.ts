@@ -5,18 +5,18 @@ import { type CommandOptions, runCommand } from '../host/command.ts';
 import { readListing } from './drivers/route-reading.ts';
 
 /** A network namespace. */
-export class Place {
+export class NetnsRunner {
   /** Its file; `undefined` for the node's own namespace. */
   readonly path: string | undefined;
   /** The node's own namespace. */
-  readonly node: Place;
+  readonly node: NetnsRunner;
   /** Whether this pass has created it. Drivers then know what it has without reading, while a pod waits. */
   isNew = false;
   #network: Promise<SeenNetwork> | undefined;
 
-  constructor(path?: string, node?: Place) {
+  constructor(path?: string, node?: NetnsRunner) {
     this.path = path;
-    this.node = path === undefined ? this : (node ?? new Place());
+    this.node = path === undefined ? this : (node ?? new NetnsRunner());
   }
 
   /** Runs a program there. @throws {CommandError} */

@@ -49,7 +49,7 @@ describe('the cure of', () => {
     const entry = cures[reason as Reason];
     if (entry === undefined || 'needs' in entry) {
       it(`${reason} is ${entry ? `tested elsewhere, because it needs ${entry.needs}` : 'in the table'}`, () => {
-        assert.ok(entry, `Add ${reason} to test/unit/cures/table.ts.`);
+        assert.ok(entry, `Add ${reason} to test/unit/advice/table.ts.`);
         const test = readFileSync(new URL(`../../${entry.test}`, import.meta.url), 'utf8');
         assert.ok(test.includes(entry.as ?? reason), `test/${entry.test} does not mention it`);
       });

@@ -12,12 +12,12 @@ import { type Family, familyOf } from '../net/address.ts';
 import { formatCidr, isWithin } from '../net/cidr.ts';
 import { internalRanges } from '../net/internal-ranges.ts';
 import { asNetwork } from '../net/text.ts';
-import { kept } from '../node/services/ways.ts';
+import { kept } from '../node/services/forward-actions.ts';
 import { equal } from '../store/equal.ts';
 import { joinCidrsOf } from '../topology/join-network/join-network.ts';
 import { isolatedBy } from '../topology/policies/pod-set-members.ts';
 import { servedExternalIPs } from '../topology/services/external-ips.ts';
-import { placeOfPod } from '../topology/services/node-doors.ts';
+import { placeOfPod } from '../topology/services/node-entry-points.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { endpointsOfService } from '../topology/services/services.ts';
 import { candidates } from '../topology/subnets/subnet-selection.ts';
@@ -29,7 +29,7 @@ export type Known = Pick<Simulation, 'world' | 'objects'>;
 type Labels = Readonly<Record<string, string>>;
 
 /** A port of a pod, and where its clients seem to come from. */
-export interface Door {
+export interface EntryPoint {
   /** Such as `NodePort of Service shop/web`. */
   readonly name: string;
   readonly protocol: Protocol;
@@ -39,7 +39,7 @@ export interface Door {
   readonly service?: string;
   /** Present if nodes forward clients to it. */
   readonly atNodes?: {
-    /** What of the door the nodes serve. */
+    /** What of the entry point the nodes serve. */
     readonly name: string;
     /** Whether they keep the address of a client where they can. */
     readonly isLocal: boolean;
@@ -107,7 +107,7 @@ export function calledByApiServer(objects: readonly ManifestObject[]): ReadonlyS
 }
 
 /** @param called the result of {@link calledByApiServer} */
-export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>): readonly Door[] {
+export function entryPointsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>): readonly EntryPoint[] {
   const vpc = vpcOfPod(known, pod);
   const anybody = outsideBlocks(known, vpc);
   const join = joinBlocks(known, vpc);
@@ -124,7 +124,7 @@ export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>
       externalIPs.length > 0 ||
       (type === 'LoadBalancer' && !isOnGateway);
     const atNodes = { name: `${isOnGateway ? 'the node ports of ' : ''}Service ${key}`, isLocal: externalLocal };
-    const door = (what: string, clients: readonly Block[]): readonly Door[] => [
+    const entryPoint = (what: string, clients: readonly Block[]): readonly EntryPoint[] => [
       {
         name: `${what} of Service ${key}`,
         protocol: entry.protocol,
@@ -135,13 +135,15 @@ export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>
       },
     ];
     if (!externalLocal && !isOnGateway && listingVpcOf(known.world, key, 'exposedServices') !== undefined)
-      return door(type, serviceLinkBlocks);
+      return entryPoint(type, serviceLinkBlocks);
     // A Gateway keeps the client's address, as externalTrafficPolicy: Local does.
     if (type === 'LoadBalancer' && (externalLocal || isOnGateway))
-      return door(type, sourceRanges.length > 0 ? [...join, ...sourceRanges.map((cidr) => ({ cidr }))] : anybody);
-    if (type === 'LoadBalancer' || type === 'NodePort') return door(type, externalLocal ? anybody : nodes);
-    if (externalIPs.length > 0) return door('externalIPs', externalLocal ? anybody : nodes);
-    return called.has(`${key}:${entry.port}`) ? door('webhook or API', isPrivate ? serviceLinkBlocks : nodes) : [];
+      return entryPoint(type, sourceRanges.length > 0 ? [...join, ...sourceRanges.map((cidr) => ({ cidr }))] : anybody);
+    if (type === 'LoadBalancer' || type === 'NodePort') return entryPoint(type, externalLocal ? anybody : nodes);
+    if (externalIPs.length > 0) return entryPoint('externalIPs', externalLocal ? anybody : nodes);
+    return called.has(`${key}:${entry.port}`)
+      ? entryPoint('webhook or API', isPrivate ? serviceLinkBlocks : nodes)
+      : [];
   });
   const hostPorts = pod.ports.flatMap(({ hostPort, protocol, port }) => {
     const name = `hostPort ${hostPort}`;
@@ -150,22 +152,22 @@ export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>
   return [...ofServices, ...hostPorts];
 }
 
-/** Whether nodes hide the clients of a family at a door of a running pod. */
-export function hidesClients({ world }: Known, pod: PodFacts, door: Door, family: Family): boolean {
-  const { atNodes, port, service = '' } = door;
+/** Whether nodes apply SNAT to the clients of a family at an entry point of a running pod. */
+export function hidesClients({ world }: Known, pod: PodFacts, entryPoint: EntryPoint, family: Family): boolean {
+  const { atNodes, port, service = '' } = entryPoint;
   const isOfFamily = (address: string): boolean => familyOf(address) === family;
   const address = placeOfPod(world, pod)?.addresses.find(isOfFamily);
   if (!atNodes || address === undefined || world.get('Service', service)?.clusterIPs.some(isOfFamily) === false)
     return false;
   const way = atNodes.isLocal && kept(world, [{ address, port }], false);
-  return typeof way !== 'object' || way.hidden;
+  return typeof way !== 'object' || way.hasSnat;
 }
 
-/** Whether a pod's policies admit a client of a block at a door. @param node the node that the client counts as */
+/** Whether a pod's policies admit a client of a block at an entry point. @param node the node that the client counts as */
 export function admits(
   { world }: Known,
   pod: PodFacts,
-  { protocol, port }: Door,
+  { protocol, port }: EntryPoint,
   block: Block,
   node?: string,
 ): boolean {
@@ -174,23 +176,25 @@ export function admits(
   return policyVerdict(world, 'ingress', { from, to, protocol, port }).isAllowed;
 }
 
-/** The doors of a pod at which its policies drop clients that nodes forward. Where a pod sees its real clients, a narrow rule is no mistake. */
-export function closedDoors(known: Known, key: string): readonly Door[] {
+/** The entry points of a pod at which its policies drop clients that nodes forward. Where a pod sees its real clients, a narrow rule is no mistake. */
+export function closedEntryPoints(known: Known, key: string): readonly EntryPoint[] {
   const { world } = known;
   const pod = world.get('Pod', key);
   if (!pod || !hasFeature(world, 'serviceProxy') || isolatedBy(world, key, 'ingress').length === 0) return [];
   const join = joinBlocks(known, vpcOfPod(known, pod));
   const nodes = world.derive(ownNodes, '');
-  return doorsOf(known, pod, new Set()).filter((door) => {
+  return entryPointsOf(known, pod, new Set()).filter((entryPoint) => {
     const isOpen = (block: Block): boolean =>
-      admits(known, pod, door, block) ||
-      (nodes.length > 0 && nodes.every((node) => admits(known, pod, door, block, node)));
-    return (equal(door.clients, join) || door.clients === serviceLinkBlocks) && !door.clients.some(isOpen);
+      admits(known, pod, entryPoint, block) ||
+      (nodes.length > 0 && nodes.every((node) => admits(known, pod, entryPoint, block, node)));
+    return (
+      (equal(entryPoint.clients, join) || entryPoint.clients === serviceLinkBlocks) && !entryPoint.clients.some(isOpen)
+    );
   });
 }
 
-/** What is wrong at such a door, and the cure. */
-export const closedDoorText = ({ name, clients, protocol, port }: Door): string =>
+/** What is wrong at such an entry point, and the fix. */
+export const closedEntryPointText = ({ name, clients, protocol, port }: EntryPoint): string =>
   `drop the clients that nodes forward from the ${name}: allow ${clients.map(({ cidr }) => cidr).join(' and ')} on ${protocol} ${port}`;
 
 /** The addresses of a Gateway's Services are in an External Subnet. */

@@ -21,7 +21,7 @@ export interface Target {
 
 /** How a node remembers the target of each client. */
 export interface Affinity {
-  /** Names the port of the Service. All its doors share what they remember. */
+  /** Names the port of the Service. All its entry points share what they remember. */
   readonly scope: string;
   /** A client that opens no connection for this long is forgotten. */
   readonly seconds: number;
@@ -34,14 +34,14 @@ export const affinityOf = (
 ): Affinity | false => seconds !== undefined && { scope: `${keyOf(meta)} ${protocol} ${port}`, seconds };
 
 /** What becomes of a connection. */
-export type Way =
+export type ForwardAction =
   | {
       /** One of these, each as likely as the others; never empty, sorted. */
       readonly to: readonly Target[];
       /** Whether a client stays with one of them, by its address. */
       readonly affine: Affinity | false;
       /** Whether the client's address is replaced by the node's. If not, only where answers would not come back to it: see `NodeServices.nodes`. */
-      readonly hidden: boolean;
+      readonly hasSnat: boolean;
       /** Other targets, with SNAT, for nodes and for clients from these networks. */
       readonly withSnat?: { readonly sources: readonly string[]; readonly to: readonly Target[] };
     }
@@ -56,11 +56,11 @@ export interface Forward {
   readonly address?: string;
   readonly port: number;
   /** For processes of the node, and for pods. */
-  readonly inside: Way;
+  readonly inside: ForwardAction;
   /** For pods; absent: the same as `inside`. */
-  readonly pods?: Way;
+  readonly pods?: ForwardAction;
   /** For connections from outside; absent: the node does not forward them. */
-  readonly outside?: Way;
+  readonly outside?: ForwardAction;
   /** Present if the pods of private Vpcs may use the port. With `ownNode` they take `outside`, and otherwise `inside`. */
   readonly tenants?: TenantForwarding;
   /** Present on a node port of IPv4 with a target that is in no Vpc. */
@@ -82,24 +82,26 @@ export const targets = (backends: readonly Target[]): readonly Target[] =>
   backends.map(({ address, port }) => ({ address, port }));
 
 /** Behind the node's address. */
-export const hidden = (to: readonly Target[], affine: Affinity | false) => ({ to, affine, hidden: true }) as const;
+export const withSourceNat = (to: readonly Target[], affine: Affinity | false) =>
+  ({ to, affine, hasSnat: true }) as const;
 
 /** Without a target connections are dropped. */
-export const orDropped = (way: Exclude<Way, string>): Way => (way.to.length === 0 ? 'drop' : way);
+export const orDropped = (action: Exclude<ForwardAction, string>): ForwardAction =>
+  action.to.length === 0 ? 'drop' : action;
 
 /** Keeps the client's address if the replies of all targets come back through this node. Otherwise the node applies SNAT, so that the connection works. */
-export function kept(world: World<Inputs>, to: readonly Target[], affine: Affinity | false): Way {
-  if (!to.every(({ address }) => answersThroughNode(world, address))) return hidden(to, affine);
+export function kept(world: World<Inputs>, to: readonly Target[], affine: Affinity | false): ForwardAction {
+  if (!to.every(({ address }) => answersThroughNode(world, address))) return withSourceNat(to, affine);
   const diverted = to.flatMap(({ address }) =>
     divertedClients(world.get('Vpc', attachedVpcOf(world, address) ?? '')?.spec ?? {}, address),
   );
   const sources = outermost(diverted).map(formatCidr);
-  return orDropped({ to, affine, hidden: false, ...(sources.length > 0 && { withSnat: { sources, to } }) });
+  return orDropped({ to, affine, hasSnat: false, ...(sources.length > 0 && { withSnat: { sources, to } }) });
 }
 
 /** Whether the node replaces the address of an external client. */
-export const appliesSnat = (way: Exclude<Way, string>, client: string): boolean =>
-  way.hidden || isInRanges(parseCidrs(way.withSnat?.sources), client);
+export const appliesSnat = (action: Exclude<ForwardAction, string>, client: string): boolean =>
+  action.hasSnat || isInRanges(parseCidrs(action.withSnat?.sources), client);
 
 /** Whether what has this address answers through its own node. An address in no Subnet is that of a process of the node. */
 function answersThroughNode(world: World<Inputs>, text: string): boolean {

@@ -10,7 +10,7 @@ import type { Contribution } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { gatewaysIn } from '../../topology/egress/egress.ts';
 import { gatewayEnds } from '../../topology/gateways/gateways.ts';
-import { hasNodePorts } from '../../topology/join-network/join-network.ts';
+import { isAttachedToNodes } from '../../topology/join-network/join-network.ts';
 import { type AnswerPort, answerPorts } from '../../topology/services/gateway-endpoints.ts';
 
 /** A Gateway, and the ports from which pods answer through it. */
@@ -29,7 +29,7 @@ const answeredGateways: Derivation<Inputs, readonly AnsweredGateway[]> = {
 };
 
 /** The places of one Subnet. */
-export function groupPlaces(
+export function groupMemberships(
   context: Northbound,
   world: World<Inputs>,
   subnet: string,
@@ -37,7 +37,7 @@ export function groupPlaces(
 ): readonly Contribution[] {
   const groups = [
     // The switches of the Vpc, on which the ACLs of nodes are.
-    ...(world.derive(hasNodePorts, vpc) ? [switchesOf(context, vpc)] : []),
+    ...(world.derive(isAttachedToNodes, vpc) ? [switchesOf(context, vpc)] : []),
     ...world
       .derive(answeredGateways, vpc)
       .flatMap(({ name, answers }) => [

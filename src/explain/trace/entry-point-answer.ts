@@ -1,10 +1,10 @@
-/** The answer about a door: a verdict for each node, and the way through the node that decides. */
+/** The answer about an entry point: a verdict for each node, and the way through the node that decides. */
 import type { Inputs } from '../../model/facts.ts';
 import { formatCidr, isInRanges } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { forwardedRanges } from '../../topology/join-network/enforcement.ts';
 import type { PacketAnswer } from './answer.ts';
-import type { DoorQuestion, Passage } from './doors.ts';
+import type { EntryPointQuestion, Passage } from './entry-points.ts';
 import { Names } from './names.ts';
 import type { Packet } from './packet.ts';
 
@@ -14,10 +14,10 @@ const MAX_TRACES = 8;
 const arrives = ({ verdict }: PacketAnswer): boolean => verdict === 'Delivered' || verdict === 'Left';
 
 /** @param trace follows one packet through OVN */
-export async function doorAnswer(
+export async function entryPointAnswer(
   world: World<Inputs>,
   namespace: string,
-  { title, asked, passages, omitted }: DoorQuestion,
+  { title, asked, passages, omitted }: EntryPointQuestion,
   trace: (packet: Packet) => Promise<PacketAnswer>,
 ): Promise<PacketAnswer> {
   const names = new Names(world, namespace);

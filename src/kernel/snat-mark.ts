@@ -1,5 +1,5 @@
 /**
- * The bit of a packet's mark (skb) for connections whose client the node hides. kube-proxy uses the same one, so other programs leave it alone.
+ * The bit of a packet's mark (skb) for connections whose client gets SNAT on the node. kube-proxy uses the same one, so other programs leave it alone.
  * It is cleared before the packet leaves, because a tunnel would copy it to its own packets.
  */
 
