@@ -73,6 +73,12 @@ def release():
     for s in [*held_servers, *held_clients.values()]: drop(s)
     for each in (held_servers, held_clients, unheard): each.clear()
 
+def source_for(sender, family, address):
+    """Among equal IPv6 routes, Linux chooses for an unbound socket before it knows the source address, and may later choose another node."""
+    with socket_in(sender, family, socket.SOCK_DGRAM) as probe:
+        probe.connect((address, 9))
+        return probe.getsockname()[0]
+
 class Wave:
     """Asks questions, a few at a time. It ends when all are answered, or when no answer has come for a while."""
     next_port = 33000 + int(time.time()) % 200 * 100
@@ -95,7 +101,7 @@ class Wave:
         self.sockets.append(s)
         s.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         s.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
-        s.bind(('', FLOW_PORT if how == 'FLOW' else self.ports[index]))
+        s.bind((source_for(sender, s.family, address) if how == 'HOLD' else '', FLOW_PORT if how == 'FLOW' else self.ports[index]))
         s.connect_ex((address, port))
         def read():
             try:
