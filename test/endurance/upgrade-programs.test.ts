@@ -29,7 +29,10 @@ const objects = [
     excludes: ['192.0.2.2-192.0.2.99'],
     allowedNamespaces: { from: 'All' },
   }),
-  vpc('red', { clusterServices: [{ namespace: 'default', name: 'far' }] }),
+  vpc('red', {
+    clusterServices: [{ namespace: 'default', name: 'far' }],
+    policyRoutes: [{ name: 'udp', priority: 10, action: 'Allow', ports: [{ protocol: 'UDP' }] }],
+  }),
   subnet('red', 'red', ['10.70.1.0/24', 'fd00:70:1::/64'], namespaceNamed('red')),
   object('Gateway', 'red', { vpc: 'red', external: { subnet: 'campus' } }),
   object('Egress', 'red', { ...namespaceNamed('red'), gateways: ['red'] }),
@@ -60,6 +63,8 @@ describe('replacing the controller and agents of an earlier release', function (
   it('loses no packet from 0.1.0 (late)', async () => assertLossless(await builtRelease(2, console.log)));
 
   it('loses no packet from 0.3.0', async () => assertLossless(await builtRelease(4, console.log, { images: false })));
+
+  it('loses no packet from 0.4.0', async () => assertLossless(await builtRelease(5, console.log, { images: false })));
 
   async function assertLossless(release: string): Promise<void> {
     const dist = join(release, 'dist');

@@ -7,7 +7,7 @@
 const WINDOW_MS = 60_000;
 /** The same while each search shows that OVN has not applied the change yet. */
 const LONGEST_WINDOW_MS = 3_600_000;
-/** A slow sender can miss a search, so one that finds nothing does not end that state. */
+/** Keep searching for this long after the last outdated entry, because a slow sender may not have recreated its entry yet. */
 const AFTER_PENDING_MS = 10_000;
 const FIRST_PAUSE_MS = 1_000;
 const SHORT_PAUSE_MS = 2_000;

@@ -10,6 +10,7 @@ const releases = {
   2: { commit: '08fcdc416c2336656640a8c97c654a3223459485', tools: 'tools' },
   3: { commit: 'fdd602e5557a78ca2575c443ad2b6add70042e0e', tools: 'tools' },
   4: { commit: 'a975267ac1f82a6a4cca0c3c28d2b68797a4710f', tools: 'tools' },
+  5: { commit: '3f65ceb64ccd46dad9dc98df0191673162a2a42b', tools: 'tools' },
 } as const;
 
 /**
