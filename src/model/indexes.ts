@@ -8,6 +8,7 @@ import { labelTerms, requiredLabel, selectorTerms } from './kubernetes/selector.
 import { mirrorClaim } from './mirror-sinks.ts';
 import { podSetKey, subjectOf } from './policies/pod-sets.ts';
 import { serviceShardIndex } from './service-shards.ts';
+import { tenantIndexes } from './tenant-indexes.ts';
 import { claimIndexes } from './vpc-claims.ts';
 
 /** Subnets by the Vpc that they name. */
@@ -353,6 +354,7 @@ export const indexes: readonly Index<Inputs>[] = [
     values: ({ spec }: Inputs['Subnet']) => selectorTerms(spec.namespaceSelector),
   },
   serviceShardIndex,
+  ...tenantIndexes,
   { name: sessionsOfNamespace, kind: 'MirrorSession', values: ({ meta }: Inputs['MirrorSession']) => [meta.namespace] },
   {
     name: requestsOfShare,

@@ -7,6 +7,7 @@ import { ipMigratingTo, ipOfPod } from '../model/addressing/pod-ip.ts';
 import { isRunning } from '../model/kubernetes/kubernetes.ts';
 import { hasFeature } from '../model/role.ts';
 import { byService } from '../model/service-shards.ts';
+import { subnetsThatAre } from '../model/tenant-indexes.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { isLive } from '../topology/addressing/virtual-machines.ts';
 import { attachmentsFor, interfacesOfPod } from '../topology/attachments/attachments.ts';
@@ -39,7 +40,7 @@ export interface WatchNeeds {
 export function watchNeeds(world: World<AgentInputs>, node: string): WatchNeeds | undefined {
   if (!configOf(world)?.narrowed) return undefined;
   return {
-    floating: world.all('Subnet').some((name) => world.get('Subnet', name)?.spec.type === 'External'),
+    floating: world.count(subnetsThatAre, 'External') > 0,
     namespaces: [
       ...world.all('Pod').flatMap((key) => needOfPod(world, key) ?? []),
       ...world.all('IP').flatMap((key) => needOfIP(world, node, key) ?? []),

@@ -3,6 +3,7 @@
 import type { Connection } from '../../kernel/connections.ts';
 import { claimedAddresses } from '../../model/indexes.ts';
 import { hasFeature } from '../../model/role.ts';
+import { vpcsWith } from '../../model/tenant-indexes.ts';
 import { type Cidr, isInRanges } from '../../net/cidr.ts';
 import { vethOf } from '../../net/link-addresses.ts';
 import { hostPort } from '../../net/text.ts';
@@ -22,7 +23,7 @@ type DivertedReplies = ReadonlyMap<string, readonly Cidr[]>;
 export const divertedConnections: Check<readonly object[], 'routes'> = {
   name: 'custom routes',
   state: (world) =>
-    world.all('Vpc').flatMap((vpc) => {
+    world.list(vpcsWith, 'ownRoutes').flatMap((vpc) => {
       const { staticRoutes = [], policyRoutes = [] } = world.get('Vpc', vpc)!.spec;
       return [...staticRoutes, ...policyRoutes].map((route) => ({ vpc, route }));
     }),

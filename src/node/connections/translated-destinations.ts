@@ -3,6 +3,7 @@
 import type { Connection } from '../../kernel/connections.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { type ByService, byService, membersOf, membersOnlyIn } from '../../model/service-shards.ts';
+import { leadingFloatingIPs } from '../../model/tenant-indexes.ts';
 import { formatAddress } from '../../net/address.ts';
 import { type Cidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -45,7 +46,8 @@ const ofVpcs: Derivation<Inputs, ReadonlyMap<string, ReadonlySet<string>>> = {
   compute(world) {
     const keysOf = (vpc: string): readonly string[] =>
       world.derive(floatingInto, vpc).map(({ address }) => addressKey(vpc, formatAddress(address)));
-    return new Map(world.all('Vpc').map((vpc) => [vpc, new Set(keysOf(vpc))]));
+    const vpcs = new Set(world.list(leadingFloatingIPs, '').map((key) => world.get('IP', key)!.leadsInto!));
+    return new Map([...vpcs].map((vpc) => [vpc, new Set(keysOf(vpc))]));
   },
 };
 

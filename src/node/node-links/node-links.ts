@@ -11,12 +11,13 @@
 
 import { linkDevicePrefixes } from '../../kernel/marks.ts';
 import { ipMigratingTo, ipOfPod, nodesOfIP } from '../../model/addressing/pod-ip.ts';
-import { subnetsOfVpc } from '../../model/indexes.ts';
+import { ipsOfSubnet, subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { gatewayLinkPortName, linkPortName, serviceLinkName, serviceLinkPortName } from '../../model/port-names.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Relay } from '../../model/relays.ts';
 import { hasFeature } from '../../model/role.ts';
+import { vpcsWith } from '../../model/tenant-indexes.ts';
 import { formatCidr, isInRanges, outermost, parseCidrs, type Range } from '../../net/cidr.ts';
 import { nodeGatewayAddresses, vethOf } from '../../net/link-addresses.ts';
 import { asNetwork } from '../../net/text.ts';
@@ -161,18 +162,28 @@ const vpcsOfPods: Derivation<AgentInputs, readonly string[]> = {
   },
 };
 
+/** It reads only the Vpc's own IPs, so that a tenant's first pod on the node concerns no other tenant. */
+const hasPodsOnNode: Derivation<AgentInputs, boolean, [node: string, vpc: string]> = {
+  name: 'hasPodsOnNode',
+  compute: (world, node, vpc) =>
+    world
+      .list(subnetsOfVpc, vpc)
+      .flatMap((subnet) => world.list(ipsOfSubnet, subnet))
+      .some((key) => nodesOfIP(world, world.get('IP', key)!).includes(node)),
+};
+
 /** The link of a Vpc on this node; `undefined` if it needs none. */
 const nodeLink: Derivation<AgentInputs, NodeLink | undefined, [node: string, vpc: string]> = {
   name: 'nodeLink',
   compute(world, node, vpc) {
+    if (!world.derive(hasPodsOnNode, node, vpc)) return undefined;
     const number = world.derive(nodeLinkNumber, vpc);
     const services = servicesOf(world, vpc);
     const probes = world.derive(nodeProbes, node).byVpc.get(vpc) ?? [];
     const leaving = world.derive(subnetsLeavingByLink, vpc).filter((name) => subnetsInForce(world, vpc).includes(name));
     if (
       number === undefined ||
-      (services.length + probes.length + leaving.length === 0 && !exposesServices(world, vpc)) ||
-      !world.derive(vpcsOfPods, node).includes(vpc)
+      (services.length + probes.length + leaving.length === 0 && !exposesServices(world, vpc))
     )
       return undefined;
     return {
@@ -252,7 +263,8 @@ const gatewayLinksOfVpc: Derivation<AgentInputs, readonly GatewayLink[], [node: 
 /** All links of Gateways on a node. */
 export const gatewayLinks: Derivation<AgentInputs, readonly GatewayLink[]> = {
   name: 'gatewayLinks',
-  compute: (world, node) => world.all('Vpc').flatMap((vpc) => world.derive(gatewayLinksOfVpc, node, vpc)),
+  compute: (world, node) =>
+    world.list(vpcsWith, 'nodeGateways').flatMap((vpc) => world.derive(gatewayLinksOfVpc, node, vpc)),
 };
 
 /** The service link of a Vpc on this node; `undefined` if the node needs none, and until the controller has stored its numbers. */
@@ -342,7 +354,8 @@ export const nodeLinks: Derivation<AgentInputs, readonly NodeLink[]> = {
 /** All service links of a node, by Vpc. */
 export const serviceLinks: Derivation<AgentInputs, readonly ServiceLink[]> = {
   name: 'serviceLinks',
-  compute: (world, node) => world.all('Vpc').flatMap((vpc) => world.derive(serviceLink, node, vpc) ?? []),
+  compute: (world, node) =>
+    world.list(vpcsWith, 'serviceLink').flatMap((vpc) => world.derive(serviceLink, node, vpc) ?? []),
 };
 
 /** The names of the service links through which a pod, by `namespace/name`, reaches shared Services. */

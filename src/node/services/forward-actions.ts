@@ -5,6 +5,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
+import { subnetsThatAre } from '../../model/tenant-indexes.ts';
 import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, isInRanges, outermost, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -131,7 +132,7 @@ const leavesByNode: Derivation<Inputs, boolean, [subnet: string]> = {
 /** The External Subnets with pods. */
 const physicalSubnets: Derivation<Inputs, readonly string[]> = {
   name: 'physicalSubnets',
-  compute: (world) => world.all('Subnet').filter((name) => isPhysical(world.get('Subnet', name))),
+  compute: (world) => world.list(subnetsThatAre, 'External').filter((name) => isPhysical(world.get('Subnet', name))),
 };
 
 /** The addresses of a family in canonical text: two spellings of one address would be two entries of a set. */

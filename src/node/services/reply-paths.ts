@@ -7,6 +7,7 @@ import { claimedAddresses, subnetsOfVpc } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { linkPortName, nodePortName } from '../../model/port-names.ts';
 import { byService, entriesOf } from '../../model/service-shards.ts';
+import { subnetsThatAre } from '../../model/tenant-indexes.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { exposesServices } from '../../topology/egress/egress.ts';
@@ -41,7 +42,7 @@ const mayAvoidNodes: Derivation<AgentInputs, boolean, [vpc: string]> = {
     return (
       nodeGateways.length + (spec?.staticRoutes?.length ?? 0) + world.all('Egress').length > 0 ||
       modes.some((mode) => mode === 'Centralized' || mode === 'None') ||
-      world.all('Subnet').some((name) => world.get('Subnet', name)?.spec.type === 'External')
+      world.count(subnetsThatAre, 'External') > 0
     );
   },
 };

@@ -24,12 +24,12 @@ import {
   attachedVpcOf,
   type Backend,
   endpointsOfService,
-  isInVpc,
   nearest,
   type ServiceEndpoint,
   type ServiceRoute,
   serviceRoutes,
 } from '../../topology/services/services.ts';
+import { isInAnyVpc } from '../../topology/subnets/overlay-addresses.ts';
 import { type AgentInputs, local as thisNode } from '../facts.ts';
 import { type NodeAttachment, nodeAttachments } from '../join-network/node-attachments.ts';
 import { exposedForwards } from './exposed-services.ts';
@@ -224,14 +224,13 @@ function localEntryPoints(
 /** Whether a node can reach an endpoint: not a pod of a Vpc without nodeAttachment, unless it is on a physical network. */
 function isInReach(world: World<Inputs>, service: ServiceFacts, { address, pod }: Backend): boolean {
   if (world.derive(isOffered, keyOf(service.meta))) return false;
-  const isInOverlay = (): boolean => world.all('Vpc').some((vpc) => isInVpc(world, vpc, address));
   // The controller says that all endpoints are in private Vpcs. Pods of an attached one may have the same addresses.
-  if (service.nodeReach) return !isInOverlay();
+  if (service.nodeReach) return !isInAnyVpc(world, address);
   return (
     pod === undefined ||
     attachedVpcOf(world, address) !== undefined ||
     world.derive(addressesOfNodes, '').includes(address) ||
-    !isInOverlay()
+    !isInAnyVpc(world, address)
   );
 }
 

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { inside, type KernelObject, link, sysctl } from '../../kernel/objects.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
+import { subnetsThatAre } from '../../model/tenant-indexes.ts';
 import { bothFamilies } from '../../net/address.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -33,7 +34,7 @@ export interface AddressCheckPort {
 export const addressCheckPorts: Derivation<AgentInputs, readonly AddressCheckPort[]> = {
   name: 'addressCheckPorts',
   compute: (world) =>
-    world.all('Subnet').flatMap((subnet) => {
+    world.list(subnetsThatAre, 'External').flatMap((subnet) => {
       const facts = world.get('Subnet', subnet);
       const { providerNetwork: network = '', vlan } = facts?.spec.physical ?? {};
       const uplink = world.get('Uplink', network);

@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import { compare } from '../../model/precedence.ts';
+import { subnetsThatAre } from '../../model/tenant-indexes.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/join-network/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
@@ -22,7 +23,7 @@ export function chassisMacs(world: World<AgentInputs>, node: string): string | u
   if (installation === undefined) return present;
   const foreign = (present ?? '').split(',').filter((entry) => entry !== '' && !entry.includes(`:${prefix}`));
   const networks = world
-    .all('Subnet')
+    .list(subnetsThatAre, 'External')
     .flatMap((name) => {
       const subnet = world.get('Subnet', name);
       return isPhysical(subnet) ? (subnet?.spec.physical?.providerNetwork ?? []) : [];

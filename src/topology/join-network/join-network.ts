@@ -4,6 +4,7 @@ import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { precedes } from '../../model/precedence.ts';
 import { refusalOf } from '../../model/role-refusals.ts';
+import { vpcsWith } from '../../model/tenant-indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Address } from '../../net/address.ts';
 import { type Cidr, formatCidr, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
@@ -178,7 +179,7 @@ export function joinCidrsOf(world: World<Inputs>, name: string): readonly Cidr[]
 /** Names of the accepted Vpcs with node attachment, sorted. */
 export const attachedVpcs: Derivation<Inputs, readonly string[]> = {
   name: 'attachedVpcs',
-  compute: (world) => world.all('Vpc').filter((name) => world.derive(isAttached, name)),
+  compute: (world) => world.list(vpcsWith, 'nodeAttachment').filter((name) => world.derive(isAttached, name)),
 };
 
 /** A range for a join network that overlaps none of these. */
@@ -191,9 +192,8 @@ function exampleBeside(taken: readonly Claim[]): string {
 
 function attachedInOrder(world: World<Inputs>): readonly Inputs['Vpc'][] {
   return world
-    .all('Vpc')
+    .list(vpcsWith, 'nodeAttachment')
     .map((name) => world.get('Vpc', name)!)
-    .filter((vpc) => vpc.spec.nodeAttachment !== undefined)
     .sort((a, b) => Number(holdsJoinNetwork(b)) - Number(holdsJoinNetwork(a)) || precedes(a, b));
 }
 

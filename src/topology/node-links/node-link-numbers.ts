@@ -7,6 +7,7 @@ import { gatewaysOfVpc, migratingIPs, subnetsOfVpc } from '../../model/indexes.t
 import { gatewayLinkName, serviceLinkName } from '../../model/port-names.ts';
 import { byAge } from '../../model/precedence.ts';
 import { entriesOf, serviceLists } from '../../model/service-entries.ts';
+import { vpcsByLink } from '../../model/tenant-indexes.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { numbersOf } from '../claims/numbers.ts';
 
@@ -57,5 +58,10 @@ const nodeLinkNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
 /** The number of a Vpc's node link, or of a service link or a Gateway's link by its name; `undefined` if none is left. */
 export const nodeLinkNumber: Derivation<Inputs, number | undefined> = {
   name: 'nodeLinkNumber',
-  compute: (world, vpc) => world.derive(nodeLinkNumbers, '').get(vpc),
+  compute(world, name) {
+    // Vpcs choose first, so only another Vpc can take a stored number away.
+    const stored = world.get('Vpc', name)?.link;
+    if (stored !== undefined && stored < mostVeths && world.count(vpcsByLink, String(stored)) === 1) return stored;
+    return world.derive(nodeLinkNumbers, '').get(name);
+  },
 };

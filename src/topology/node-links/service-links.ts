@@ -10,6 +10,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import { hasFeature } from '../../model/role.ts';
 import { entriesOf } from '../../model/service-entries.ts';
+import { vpcsWith } from '../../model/tenant-indexes.ts';
 import { type Address, bothFamilies, type Family, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { clientAliasRanges, internalRanges } from '../../net/internal-ranges.ts';
@@ -46,7 +47,7 @@ export const sharesServices: Derivation<Inputs, boolean> = {
 /** The Vpcs that do. */
 export const sharingVpcs: Derivation<Inputs, readonly string[]> = {
   name: 'sharingVpcs',
-  compute: (world) => world.all('Vpc').filter((vpc) => world.derive(sharesServices, vpc)),
+  compute: (world) => world.list(vpcsWith, 'sharedServices').filter((vpc) => world.derive(sharesServices, vpc)),
 };
 
 /** The ranges from which clients enter a Vpc through its service link, in text; none without one. */

@@ -6,6 +6,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { vpcsByRelayedService } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { entriesFor, type ServiceList } from '../../model/service-entries.ts';
+import { vpcsWith } from '../../model/tenant-indexes.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { exposingNodes, hasServiceLink } from '../node-links/service-links.ts';
 
@@ -52,7 +53,9 @@ export function nodesServing(world: World<Inputs>, key: string): readonly string
 export const offeringVpcs: Derivation<Inputs, ReadonlyMap<string, string>> = {
   name: 'offeringVpcs',
   compute: (world) =>
-    new Map(world.all('Vpc').flatMap((vpc) => offeredBy(world, vpc).map((key) => [key, vpc] as const))),
+    new Map(
+      world.list(vpcsWith, 'offeredServices').flatMap((vpc) => offeredBy(world, vpc).map((key) => [key, vpc] as const)),
+    ),
 };
 
 /** A derivation of its own, so that one offer concerns no other Service. */

@@ -3,6 +3,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { balancedServices, ipsByAddress } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
+import { subnetsThatAre } from '../../model/tenant-indexes.ts';
 import { isInRanges, parseRange, type Range } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { heldOnNodes } from '../claims/held.ts';
@@ -42,10 +43,7 @@ const holderIn = (world: World<Inputs>, subnet: string, address: string): Inputs
 const externalSubnets: Derivation<Inputs, readonly { readonly name: string; readonly cidrs: readonly string[] }[]> = {
   name: 'externalSubnetRanges',
   compute: (world) =>
-    world.all('Subnet').flatMap((name) => {
-      const { type, cidrs } = world.get('Subnet', name)!.spec;
-      return type === 'External' ? [{ name, cidrs }] : [];
-    }),
+    world.list(subnetsThatAre, 'External').map((name) => ({ name, cidrs: world.get('Subnet', name)!.spec.cidrs })),
 };
 
 /** The IP of an External Subnet that has an address. No pool of the nodes gives that address. */

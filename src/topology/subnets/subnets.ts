@@ -13,6 +13,7 @@ import { subnetsOfProviderNetwork, subnetsOfVpc } from '../../model/indexes.ts';
 import { precedes } from '../../model/precedence.ts';
 import { refusalOf } from '../../model/role-refusals.ts';
 import { isRouted, routedSubnets } from '../../model/routed.ts';
+import { subnetsThatAre } from '../../model/tenant-indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Address, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, parseCidr, parseEitherWay } from '../../net/cidr.ts';
@@ -244,9 +245,9 @@ export const defaultSubnets: Derivation<Inputs, readonly string[]> = {
   name: 'defaultSubnets',
   compute(world) {
     const all = world
-      .all('Subnet')
+      .list(subnetsThatAre, 'default')
       .map((name) => world.get('Subnet', name)!)
-      .filter((subnet) => subnet.spec.default && !ownFault(world, subnet))
+      .filter((subnet) => !ownFault(world, subnet))
       .filter((subnet) => !overlapOf(world, subnet))
       .sort(precedes);
     return all

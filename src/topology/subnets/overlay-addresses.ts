@@ -1,0 +1,39 @@
+/** Whether any Vpc has an address, at a cost that does not depend on the number of Vpcs. */
+import { isPhysical } from '../../model/addressing/physical.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { subnetsByPrefixLength, subnetsByRange } from '../../model/tenant-indexes.ts';
+import { bitsOf, type Family } from '../../net/address.ts';
+import { canonicalCidrs } from '../../net/cidr.ts';
+import { familyOfText } from '../../net/text.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { subnetNetwork } from './subnets.ts';
+
+/** Whether a Subnet is in effect, and its pods are not on a physical network. */
+export function isOverlayInEffect(world: World<Inputs>, name: string): boolean {
+  const subnet = world.get('Subnet', name);
+  if (!subnet || isPhysical(subnet)) return false;
+  return subnet.accepted || subnet.programmed || world.derive(subnetNetwork, name) !== undefined;
+}
+
+/** Whether such a Subnet of an existing Vpc has an address. */
+export function isInAnyVpc(world: World<Inputs>, address: string): boolean {
+  const ranges = world.derive(prefixLengths, familyOfText(address)).map((length) => `${address}/${length}`);
+  return canonicalCidrs(ranges).some((range) => world.derive(isOverlayRange, range));
+}
+
+/** The sizes that Subnets have, which are few. */
+const prefixLengths: Derivation<Inputs, readonly number[], [family: Family]> = {
+  name: 'prefixLengths',
+  compute: (world, family) =>
+    [...Array(bitsOf(family) + 1).keys()].filter(
+      (length) => world.count(subnetsByPrefixLength, `${family}/${length}`) > 0,
+    ),
+};
+
+const isOverlayRange: Derivation<Inputs, boolean, [range: string]> = {
+  name: 'isOverlayRange',
+  compute: (world, range) =>
+    world
+      .list(subnetsByRange, range)
+      .some((name) => world.get('Vpc', world.get('Subnet', name)!.spec.vpc ?? '') && isOverlayInEffect(world, name)),
+};
