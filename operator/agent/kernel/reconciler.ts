@@ -120,7 +120,7 @@ export class KernelReconciler {
     for (const part of parts) this.#doubted.add(part);
     // The namespace itself may be what is damaged.
     if (parts.some(({ netns }) => netns !== undefined))
-      for (const part of this.#sorted.parts) if (part.driver.kinds.includes('NetnsRunner')) this.#doubted.add(part);
+      for (const part of this.#sorted.parts) if (part.driver.kinds.includes('Netns')) this.#doubted.add(part);
     this.#gathering ??= setTimeout(() => {
       this.#gathering = undefined;
       if (this.#doubted.size > 0) this.#due.raise();
@@ -162,7 +162,7 @@ export class KernelReconciler {
         if (!problems.has(owner)) problems.set(owner, problem);
       if (!driver.creates || changed.length === 0) continue;
       // Later drivers configure what was created: a namespace, or a pair with an end on the node.
-      const created = new Set(changed.flatMap((each) => (each.kind === 'NetnsRunner' ? each.name : (each.in ?? []))));
+      const created = new Set(changed.flatMap((each) => (each.kind === 'Netns' ? each.name : (each.in ?? []))));
       const devices = changed.flatMap((each) =>
         each.kind === 'Veth'
           ? [each.name, each.peer]
@@ -174,7 +174,7 @@ export class KernelReconciler {
       for (const name of created) {
         const namespace = await placeOf(name);
         namespace?.forget();
-        if (namespace && driver.kinds.includes('NetnsRunner')) namespace.isNew = true;
+        if (namespace && driver.kinds.includes('Netns')) namespace.isNew = true;
         await this.#events.forget(name);
       }
       const later = this.#drivers.slice(this.#drivers.indexOf(driver) + 1);
