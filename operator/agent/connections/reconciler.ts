@@ -90,8 +90,19 @@ export class ConnectionReconciler {
     const byTable = new Map<TableName, Result[]>();
     for (const each of results.flat())
       getOrCreate(byTable, this.#tables.listedIn(each.search.table), () => []).push(each);
-    for (const [table, ofTable] of byTable) if (!this.#isStopped) await this.#read(table, ofTable).catch(this.#warn);
-    await Promise.all(due.map((check, index) => this.#finish(check, results[index]!)));
+    // A slow table must not delay the checks of the others. The tables of node links can be many, so they take turns.
+    const readings = new Map<TableName, Promise<void>>();
+    let links = Promise.resolve();
+    for (const [table, ofTable] of byTable) {
+      const read = (): Promise<void> => this.#read(table, ofTable).catch(this.#warn);
+      if (table.startsWith('link/')) links = links.then(read);
+      readings.set(table, table.startsWith('link/') ? links : read());
+    }
+    const finish = async (check: Registered, own: readonly Result[]): Promise<void> => {
+      await Promise.all(own.map(({ search }) => readings.get(this.#tables.listedIn(search.table))));
+      await this.#finish(check, own);
+    };
+    await Promise.all(due.map((check, index) => finish(check, results[index]!)));
   }
 
   #begin({ sweeps, searches }: Registered, now: number): readonly Result[] {
@@ -104,6 +115,7 @@ export class ConnectionReconciler {
   }
 
   async #read(table: TableName, results: readonly Result[]): Promise<void> {
+    if (this.#isStopped) return;
     const filter = results.map(({ search }) => search.filter ?? {}).reduce(sharedFilter);
     let count = 0;
     for (const connection of parseConnections(await this.#tables.list(table, filter))) {

@@ -7,10 +7,17 @@ import type { Check } from './check.ts';
 
 const pairOf = (floating: string | undefined, pod: string): string => `${floating} ${pod}`;
 
-export const movedFloatingIPs: Check<ReadonlyMap<string, string>, readonly [floating: string, pod: string]> = {
+type Targets = ReadonlyMap<string, string>;
+type Translation = readonly [floating: string, pod: string];
+
+const endedSince = (before: Targets | undefined, now: Targets): readonly Translation[] =>
+  [...(before ?? [])].filter(([floating, pod]) => now.get(floating) !== pod);
+
+export const movedFloatingIPs: Check<Targets, Translation> = {
   name: 'floating IPs',
   state: (world, node) => world.derive(nodeTranslations, node)?.floating,
-  changes: (before, now) => [...(before ?? [])].filter(([floating, pod]) => now.get(floating) !== pod),
+  changes: endedSince,
+  file: { name: 'floating-ips', content: (targets) => targets, changes: endedSince },
   searches(moved, _now, world, node) {
     // A translation is valid if its address is now a Gateway's own, or if an IP has it again, even on another node.
     const ofGateways = world.derive(nodeTranslations, node)?.gateways.flatMap(({ addresses }) => addresses) ?? [];
