@@ -6,7 +6,7 @@ import { clusterPoliciesBySubject, floatingByTarget, ipsByTarget, targetKey } fr
 import { selects } from '../model/kubernetes/selector.ts';
 import type { ClusterPolicyTier } from '../model/policies/cluster-network-policies.ts';
 import { compare } from '../model/precedence.ts';
-import { type Family, formatAddress } from '../net/address.ts';
+import { type Family, familyName, formatAddress } from '../net/address.ts';
 import type { World } from '../store/store.ts';
 import { addressesOf, missingFamilies, predatesSecondFamily } from '../topology/addressing/ip.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
@@ -175,7 +175,7 @@ function floatingOf(world: World<Inputs>, pod: Inputs['Pod'], interfaces: readon
 }
 
 /** `Gateway edge by Egress finance to 203.0.113.0/24`. */
-function pathText({ by, through, gateways, destinations, waiting, service }: EgressPath): string {
+function pathText({ droppedFamily, by, through, gateways, destinations, waiting, service }: EgressPath): string {
   const to = destinations ? ` to ${destinations.join(', ')}` : '';
   if (through !== 'gateways')
     return { node: 'Distributed', nothing: 'None', physical: 'the router of its physical network' }[through] + to;
@@ -184,8 +184,9 @@ function pathText({ by, through, gateways, destinations, waiting, service }: Egr
   ];
   const source = service === undefined ? '' : ` with the address of Service ${service}`;
   const dropped = service !== undefined && !gateways.some(({ carries }) => carries) ? ' (dropped now)' : '';
+  const lack = droppedFamily ? ` (${familyName(droppedFamily)} is dropped)` : '';
   const state = waiting ? ` once a Gateway ${service === undefined ? 'is ready' : 'serves it'}` : dropped;
-  return `Gateway ${gateways.map(({ name }) => name).join(', ')}${cause}${to}${source}${state}`;
+  return `Gateway ${gateways.map(({ name }) => name).join(', ')}${cause}${to}${source}${state}${lack}`;
 }
 
 /** The NetworkPolicies and SecurityGroups that limit a pod's eth0, or another interface by its name or its IP. */

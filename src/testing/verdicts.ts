@@ -4,13 +4,11 @@ import { defaultName } from '../api/group.ts';
 import { type AppModel, hasAssumedClass } from '../checks/app-model.ts';
 import { type End, obstaclesBetween, type PlacedPod, type Traffic } from '../checks/routes.ts';
 import { isPhysical } from '../model/addressing/physical.ts';
-import { familyOf } from '../net/address.ts';
 import { isInRanges, parseCidrs } from '../net/cidr.ts';
 import { type Party, policyVerdict } from '../preview/policy-verdict.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import type { EgressPath } from '../topology/egress-table/paths.ts';
 import { pathTowards } from '../topology/egress-table/paths.ts';
-import { resolvedGateway } from '../topology/gateways/gateways.ts';
 import { isAttachedToNodes } from '../topology/join-network/join-network.ts';
 import { closedUdpPorts, whyClosed } from '../topology/node-links/open-destinations.ts';
 import { platformVpcAt } from '../topology/platform-access/ranges.ts';
@@ -196,10 +194,8 @@ export function outbound({ world }: Simulation, pod: PlacedPod, address: string,
   if (carriers.length === 0)
     undecidable(`no Gateway of ${decider} is complete in this App. Describe what is missing with existingManifests`);
   const title = `Gateway ${carriers.join(', ')}`;
-  const family = familyOf(address);
-  return carriers.some((name) => world.derive(resolvedGateway, name)?.transit.some((link) => link.family === family))
-    ? { allowed: true, reason: `${decider} leads out through ${title}` }
-    : blocked(`${title} has no address of the family of ${address}`);
+  if (path.droppedFamily) return blocked(`${title} has no address of the family of ${address}`);
+  return { allowed: true, reason: `${decider} leads out through ${title}` };
 }
 
 function inbound({ world }: Simulation, pod: PlacedPod, client: string): Verdict {

@@ -2,7 +2,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
-import { formatAddress } from '../../net/address.ts';
+import { bothFamilies, formatAddress } from '../../net/address.ts';
 import { canonicalCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { presentCarriers, resolvedEgress } from '../egress/egress-gateways.ts';
@@ -88,9 +88,11 @@ export function throughGateways(world: World<Inputs>, spec: SnatSpec, carriers: 
     const gateway = snatService ? carriers.find((each) => each.name === name) : world.derive(resolvedGateway, name);
     return { name, carries: carrying.includes(name), sources: visibleAddresses(spec, gateway) };
   });
+  const droppedFamily = bothFamilies.find((family) => nexthopsOf({ carriers, gateways: [] }, family).length === 0);
   return {
     through: 'gateways',
     gateways,
+    ...(droppedFamily && carriers.length > 0 && { droppedFamily }),
     ...(snatExceptions && { snatExceptions }),
     ...(snatService && { service: keyOf(snatService) }),
   };

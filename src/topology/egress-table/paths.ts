@@ -48,9 +48,9 @@ export const egressOfInterface: Derivation<Inputs, readonly EgressPath[]> = {
 /** The path that applies to a destination. Its Gateways have the one source address that the destination sees, or none without SNAT. */
 export function pathTowards(paths: readonly EgressPath[], address: string): EgressPath | undefined {
   const path = paths.find(({ destinations }) => !destinations || isInRanges(parseCidrs(destinations), address));
-  return (
-    path && withSourcesIn(path, isInRanges(parseCidrs(path.snatExceptions), address) ? [] : [familyOfText(address)])
-  );
+  const own = path && narrowedTo(path, [familyOfText(address)]);
+  if (!own || !isInRanges(parseCidrs(own.snatExceptions), address)) return own;
+  return { ...own, gateways: own.gateways.map((each) => ({ ...each, sources: [] })) };
 }
 
 /** The paths that all pods of a Subnet have. The last one takes what no other rule has taken. */
@@ -85,13 +85,17 @@ function pathsAmong(
     const served = families.filter((family) => own.some((rule) => rule.family === family));
     const isForAll = served.length === families.length && own.every((rule) => !rule.destinations);
     const destinations = own.flatMap((rule) => networksAmong(rule.destinations ?? everything[rule.family]));
-    return { ...withSourcesIn({ by, ...path }, served), ...(!isForAll && { destinations }), priority };
+    return { ...narrowedTo({ by, ...path }, served), ...(!isForAll && { destinations }), priority };
   });
 }
 
-function withSourcesIn(path: EgressPath, families: readonly Family[]): EgressPath {
+function narrowedTo({ droppedFamily, ...path }: EgressPath, families: readonly Family[]): EgressPath {
   const isKept = (source: string): boolean => families.includes(familyOfText(source));
-  return { ...path, gateways: path.gateways.map((each) => ({ ...each, sources: each.sources.filter(isKept) })) };
+  return {
+    ...path,
+    gateways: path.gateways.map((each) => ({ ...each, sources: each.sources.filter(isKept) })),
+    ...(droppedFamily && families.includes(droppedFamily) && { droppedFamily }),
+  };
 }
 
 const familiesOf = (world: World<Inputs>, subnet: string): readonly Family[] =>

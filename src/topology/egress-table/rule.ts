@@ -42,6 +42,8 @@ export interface Path {
   /** `physical`: the router of the physical network that the interface is in. `nothing`: the packets are dropped. */
   readonly through: 'node' | 'gateways' | 'physical' | 'nothing';
   readonly gateways: readonly PathGateway[];
+  /** The family that none of the carrying Gateways has. Its packets are dropped. */
+  readonly droppedFamily?: Family;
   /** Destinations that see the pod's own address. */
   readonly snatExceptions?: readonly string[];
   /** It takes no packets until one of its Gateways is ready for the first time. */

@@ -23,8 +23,9 @@ export function subnetRules(world: World<Inputs>, name: string): readonly Egress
   const { vpc, cidrs } = world.get('Subnet', name)?.spec ?? {};
   if (vpc === undefined || !world.derive(hasEgressPath, vpc)) return [];
   const ranges = world.derive(subnetNetwork, name)?.families.map(({ text }) => text) ?? canonicalCidrs(cidrs);
-  const egress = world.derive(egressOf, name);
-  if (!egress) return ranges.flatMap((range) => physicalRules(world, name, vpc, range));
+  const wanted = world.derive(egressOf, name);
+  if (!wanted) return ranges.flatMap((range) => physicalRules(world, name, vpc, range));
+  const egress = world.derive(subnetNetwork, name) ? wanted : egressInStatus(world, name);
   return [
     ...hybridRules(world, name, vpc),
     ...ranges.flatMap((range) => overlayRules(world, name, egress, range)),
@@ -32,20 +33,22 @@ export function subnetRules(world: World<Inputs>, name: string): readonly Egress
   ];
 }
 
+/** What the Subnet's rows do, also while its spec is refused or waits for a Gateway. */
+function egressInStatus(world: World<Inputs>, name: string): SubnetEgress {
+  const { spec, egressInForce } = world.get('Subnet', name)!;
+  const gateways = resolvedGateways(world, spec.vpc ?? '', egressInForce?.gateways ?? []);
+  return { mode: egressInForce?.mode ?? 'None', carriers: carriersOf(gateways), gateways, finding: undefined };
+}
+
 /** The path of a Subnet's pods if nothing else applies to them. */
 export function pathOfSubnet(world: World<Inputs>, name: string): Path {
   const subnet = world.get('Subnet', name);
   if (isPhysical(subnet)) return { through: 'physical', gateways: [] };
   const wanted = world.derive(egressOf, name);
-  // The status says what the rows do, also while the spec is invalid or waits for a Gateway.
   const mode = subnet?.egressInForce?.mode ?? wanted?.mode;
   if (!subnet || mode !== 'Centralized') return { through: mode === 'Distributed' ? 'node' : 'nothing', gateways: [] };
-  const { vpc = '', egress } = subnet.spec;
-  const carriers =
-    wanted?.mode === mode
-      ? wanted.carriers
-      : carriersOf(resolvedGateways(world, vpc, subnet.egressInForce?.gateways ?? []));
-  return throughGateways(world, egress, carriers);
+  const { carriers } = wanted?.mode === mode ? wanted : egressInStatus(world, name);
+  return throughGateways(world, subnet.spec.egress, carriers);
 }
 
 /** With the mode Distributed in an attached Vpc, the rules of the nodes take the packets. */

@@ -14,7 +14,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { ipPhase, presentPodKey } from '../addressing/ip.ts';
 import { matchesNat } from '../gateways/carriers.ts';
 import { floatingIPsOf, withoutFloating } from '../gateways/floating-addresses.ts';
-import { egressOf } from './egress.ts';
+import { egressOf, everything } from './egress.ts';
 import { resolvedEgress } from './egress-gateways.ts';
 import { egressPriority } from './priorities.ts';
 
@@ -85,13 +85,18 @@ export const egressesOfIP: Derivation<Inputs, PodEgresses> = {
     const possible = world.derive(egressesOfNamespace, subnet.spec.vpc, namespace);
     if (possible.length === 0 || world.derive(ipPhase, key) !== 'inUse') return noEgresses;
     const labels = world.get('Pod', presentPodKey(world, ip))?.labels ?? {};
-    const floating = withoutFloating(world, key).length === 0 ? floatingIPsOf(world, key)[0]?.name : undefined;
+    const [floating] = floatingIPsOf(world, key);
+    const free = withoutFloating(world, key).map(({ family }) => everything[family]);
     const joined: string[] = [];
     const inForce: RankedEgress[] = [];
     const shadowed: { name: string; cause: string }[] = [];
     for (const egress of possible) {
-      if (!selects(world.get('Egress', egress.name)?.spec.podSelector ?? {}, labels)) continue;
-      const cause = floating ? `Floating address ${floating} applies first.` : obstacle(world, egress, subnet, inForce);
+      const { podSelector = {}, destinations = free } = world.get('Egress', egress.name)!.spec;
+      if (!selects(podSelector, labels)) continue;
+      const cause =
+        floating && !meet(free, destinations)
+          ? `Floating address ${floating.name} applies first.`
+          : obstacle(world, egress, subnet, inForce);
       if (cause !== undefined) {
         shadowed.push({ name: egress.name, cause });
         continue;

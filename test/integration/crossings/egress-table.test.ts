@@ -9,6 +9,7 @@ import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { gatewayOnNodesOf } from '../../../src/node/gateways/gateways-on-node.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { egressOfInterface, pathTowards } from '../../../src/topology/egress-table/paths.ts';
+import { egressTable } from '../../../src/topology/egress-table/table.ts';
 import { subnetNetwork } from '../../../src/topology/subnets/subnets.ts';
 import { Tracer } from '../../support/crossings/tracer.ts';
 import { seed } from '../../support/fuzz/seed.ts';
@@ -144,13 +145,10 @@ describe(`the egress table (SEED=${seed})`, function () {
   }
 
   function shown(key: string, peer: string) {
-    const { through, gateways } = pathTowards(history.now.world.derive(egressOfInterface, key), peer)!;
+    const { through, gateways, droppedFamily } = pathTowards(history.now.world.derive(egressOfInterface, key), peer)!;
     if (through !== 'gateways') return through;
     const { name, sources } = gateways[0]!;
-    // A Gateway without IPv6 drops it.
-    return name.endsWith('-old') && familyOfText(peer) === 'ipv6'
-      ? 'nothing'
-      : `${name} as ${sources[0] ?? addressOf(key, peer)}`;
+    return droppedFamily ? 'nothing' : `${name} as ${sources[0] ?? addressOf(key, peer)}`;
   }
 
   function predicted(vpc: string, key: string, peer: string, gateway: string) {
@@ -173,6 +171,43 @@ describe(`the egress table (SEED=${seed})`, function () {
           assert.deepEqual({ key, peer, ...answers }, { key, peer, withAllow: inOvn, why: inOvn, agent: inOvn });
         }
     });
+
+  it('does not follow the egress of a refused edit of a Subnet', () => {
+    const subnet = (more: string) => `Subnet red {vpc: red, cidrs: [10.1.0.0/24], ${more}}`;
+    const refused = History.of(
+      ...campus,
+      'Vpc red {}',
+      'Gateway red {vpc: red, external: {subnet: campus}}',
+      subnet('egress: {mode: None}'),
+    ).apply(subnet('egress: {mode: Centralized, gateways: [red]}, mtu: 1400, default: true'));
+    assert.equal(refused.now.world.derive(subnetNetwork, 'red'), undefined);
+    const rules = refused.now.world
+      .derive(egressTable, 'red', 'ipv4')
+      .filter(({ sources }) => sources === '10.1.0.0/24');
+    assert.deepEqual(
+      rules.map(({ action }) => action),
+      ['drop'],
+    );
+  });
+
+  it('has no rule or row for a floating IP whose new target has one already', () => {
+    const floating = (name: string, pod: string) =>
+      `IP t/${name} {subnet: campus, floating: true, target: {kind: Pod, name: ${pod}}}`;
+    const both = History.of(
+      ...campus,
+      'Gateway edge {vpc: default, external: {subnet: campus}}',
+      'Pod t/a {nodeName: n1}',
+      'Pod t/b {nodeName: n1}',
+      floating('first', 'a'),
+    ).apply(floating('second', 'b'));
+    const after = both.apply(floating('second', 'a'));
+    assert.match(after.says('IP/t/second'), /^TargetTaken/);
+    assert.deepEqual(
+      [both, after].map((each) => each.rows('IP/t/second', 'NAT').length),
+      [2, 0],
+    );
+    assert.equal(after.now.world.derive(egressOfInterface, 't/b')[0]?.through, 'node');
+  });
 
   it('keeps the IPv6 traffic of a pod in its Egress if its floating IP has only IPv4', () => {
     const { world } = History.of(
