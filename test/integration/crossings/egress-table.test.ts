@@ -190,25 +190,6 @@ describe(`the egress table (SEED=${seed})`, function () {
     );
   });
 
-  it('has no rule or row for a floating IP whose new target has one already', () => {
-    const floating = (name: string, pod: string) =>
-      `IP t/${name} {subnet: campus, floating: true, target: {kind: Pod, name: ${pod}}}`;
-    const both = History.of(
-      ...campus,
-      'Gateway edge {vpc: default, external: {subnet: campus}}',
-      'Pod t/a {nodeName: n1}',
-      'Pod t/b {nodeName: n1}',
-      floating('first', 'a'),
-    ).apply(floating('second', 'b'));
-    const after = both.apply(floating('second', 'a'));
-    assert.match(after.says('IP/t/second'), /^TargetTaken/);
-    assert.deepEqual(
-      [both, after].map((each) => each.rows('IP/t/second', 'NAT').length),
-      [2, 0],
-    );
-    assert.equal(after.now.world.derive(egressOfInterface, 't/b')[0]?.through, 'node');
-  });
-
   it('keeps the IPv6 traffic of a pod in its Egress if its floating IP has only IPv4', () => {
     const { world } = History.of(
       ...surroundings,

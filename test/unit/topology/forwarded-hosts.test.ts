@@ -48,7 +48,7 @@ describe('hosts behind a pod', () => {
   it('take the same ways after a policy route that allows', () => {
     const allowing = vpc(', policyRoutes: [{name: web, priority: 1, action: Allow, destinations: [203.0.113.0/24]}]');
     assert.deepEqual(effects(cluster(through).apply(allowing), 'Vpc/default'), [
-      'drop 192.0.2.0/24',
+      'drop 192.0.3.0/24, 192.0.2.0/24',
       'reroute 192.0.3.0/24',
     ]);
   });

@@ -122,12 +122,15 @@ describe('the incumbent wins', () => {
     });
   }
 
-  it('a floating address that waited for its target moves its load balancer last, which ends the flows to the previous target', () => {
+  it('a floating address that waits for its new target keeps its address, and leads to no pod', () => {
     const before = History.of(...campus, edge, ...pods, floating('first', 'a'), floating('second', 'b'));
-    assert.deepEqual(
-      before.apply(floating('first', 'b')).status('IP/t/first').translatedTo,
-      before.status('IP/t/first').translatedTo,
-    );
+    const after = before.apply(floating('first', 'b'));
+    const { ipv4, translatedTo } = after.status('IP/t/first');
+    assert.match(after.says('IP/t/first'), /^TargetTaken/);
+    assert.deepEqual([ipv4, translatedTo, after.rows('IP/t/first')], [before.status('IP/t/first').ipv4, undefined, []]);
+    assert.deepEqual(after.rows('IP/t/second'), before.rows('IP/t/second'));
+    const moved = after.remove('IP/t/second').status('IP/t/first');
+    assert.deepEqual([moved.ipv4, moved.translatedTo], [ipv4, before.status('IP/t/second').translatedTo]);
   });
 
   it('a Gateway that waits for a further address keeps its floating addresses', () => {

@@ -99,7 +99,13 @@ describe('a Subnet that gains its second family', () => {
     assert.match(String(after.status('Gateway/edge').addresses), /^10\.1\.0\.\d+,fd01::/);
     assert.match(String(after.status('Subnet/web').router), /^10\.1\.0\.\d+,fd01::/);
     assert.equal(after.rows('IP/u/public', 'NAT').length, 1);
-    assert.deepEqual(after.rows('IP/u/public'), before.rows('IP/u/public'));
+    // Only the pod's IPv4 packets may go to the Gateway, because the others would get no SNAT there.
+    const policies = after.rows('IP/u/public', 'Logical_Router_Policy');
+    assert.deepEqual(
+      policies.map(({ columns }) => columns.match),
+      ['ip4.src == {10.244.0.2}'],
+    );
+    assert.deepEqual(after.rows('IP/u/public'), [...before.rows('IP/u/public'), ...policies]);
   });
 
   it('says so if the nodes lack the family', () => {

@@ -62,7 +62,7 @@ describe('an Egress with snatService', () => {
   it('is planned', () => {
     assert.match(
       plannedEffects(base().apply(at('192.0.2.70')), egress()).join(),
-      /with the address of Service t\/mail instead/,
+      /with the address of Service t\/mail \(IPv6 is dropped\) instead/,
     );
     assert.match(
       plannedEffects(working(), egress().replace('name: mail', 'name: gone')).join(),

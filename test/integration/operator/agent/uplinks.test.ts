@@ -79,7 +79,7 @@ describe('a NIC that moves into a bridge', () => {
     const node = makeNetns();
     const module = new URL('../../../../operator/agent/kernel/drivers/ip.ts', import.meta.url).href;
     const warning = (): string | undefined => {
-      const script = `console.log(JSON.stringify(await (await import('${module}')).observeCard('eth1')))`;
+      const script = `console.log(JSON.stringify(await (await import('${module}')).observeNic('eth1')))`;
       const card: Nic = JSON.parse(node.exec(process.execPath, '--import', 'tsx', '--input-type=module', '-e', script));
       const rest = { interface: 'eth1', step: 'moved', offloads: [], neighbours: [], attempt: '' } as const;
       return leaseWarning({ ...card, ...rest }, 'br-ext');
