@@ -11,10 +11,13 @@ interface Discovered {
 }
 
 /** The versions of a custom resource; none if it is not installed. */
-export async function servedVersions(read: ReadPath, { group, plural }: ResourceType): Promise<readonly string[]> {
+export async function servedVersions(read: ReadPath, type: ResourceType): Promise<readonly string[]> {
+  const { group, plural } = type;
   const served: string[] = [];
   for (const { version } of (await discover(read, `/apis/${group}`)).versions ?? []) {
-    const { resources = [] } = await discover(read, `/apis/${group}/${version}`);
+    const { resources } = await discover(read, `/apis/${group}/${version}`);
+    // The server updates a group and its versions one after the other. In between, the kind must not count as deleted.
+    if (resources === undefined) throw beingChanged(type);
     if (resources.some(({ name }) => name === plural)) served.push(version);
   }
   return served;
@@ -48,9 +51,12 @@ export async function otherVersion(read: ReadPath, type: ResourceType): Promise<
   const mismatch = versionMismatch(type, served);
   if (mismatch !== undefined)
     throw new KubeError(mismatch, { status: 406, reason: 'UnsupportedVersion', executed: 'no' });
-  throw new KubeError(`the definition of ${type.kind} is being changed`, {
+  throw beingChanged(type);
+}
+
+const beingChanged = ({ kind }: ResourceType): KubeError =>
+  new KubeError(`the definition of ${kind} is being changed`, {
     status: 503,
     reason: 'ServiceUnavailable',
     executed: 'no',
   });
-}

@@ -1,5 +1,7 @@
 // ClusterNetworkPolicies while their definition moves on to later versions. To lose them would lift every denial of the admin.
 import assert from 'node:assert/strict';
+import { otherVersion } from '../../../src/kube/discovery.ts';
+import { KubeError } from '../../../src/kube/errors.ts';
 import { KubeClient, type KubeObject, loadConnection, Reflector } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { ApiServer } from '../../support/bed/api-server.ts';
@@ -74,6 +76,14 @@ describe('a kind whose version is no longer served', function () {
     await client.patch(type, { name: 'deny' }, { metadata: { labels: { seen: 'yes' } } });
     await until('the change arrives', () => reflector.get('deny')?.metadata.labels?.seen === 'yes');
     assert.deepEqual(deleted, []);
+  });
+
+  it('does not count as missing while its group lists a version that the server does not describe', async () => {
+    const read = async (path: string) => {
+      if (path === `/apis/${type.group}`) return { versions: [{ version: 'v1beta1' }] };
+      throw new KubeError('404 page not found', { status: 404, reason: 'NotFound', executed: 'no' });
+    };
+    await assert.rejects(otherVersion(read, type), { status: 503 });
   });
 
   it('is missing once its definition is deleted', async () => {
