@@ -2,12 +2,11 @@
 import { canonicalCidrs, parseCidrs } from '../net/cidr.ts';
 import { type Index, indexName } from '../store/store.ts';
 import type { Inputs } from './facts.ts';
-import { entriesOf } from './service-entries.ts';
 
 const vpcTraits = {
   nodeAttachment: ({ spec }) => spec.nodeAttachment !== undefined,
   ownRoutes: ({ spec }) => spec.staticRoutes !== undefined || spec.policyRoutes !== undefined,
-  sharedServices: ({ spec }) => entriesOf(spec, 'sharedServices').length > 0,
+  sharedServices: ({ spec }) => spec.sharedServices !== undefined || spec.sharedServiceSelectors !== undefined,
   offeredServices: ({ offered }) => Boolean(offered?.length),
   serviceLink: ({ serviceLink }) => serviceLink !== undefined,
   nodeGateways: ({ nodeGateways }) => Boolean(nodeGateways?.length),
