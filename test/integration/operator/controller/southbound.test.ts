@@ -41,12 +41,15 @@ describe('the southbound database of the controller', function () {
     await bed.remove();
   });
 
+  let made: ChassisSweeper | undefined;
+  afterEach(() => made?.stop());
+
   /** A sweeper that has seen Node n1 with its chassis, and a call that deletes the Node. */
   function sweeper(database: OvsdbClient, warn: (message: string) => void, info: () => void): () => void {
     const listeners: FeedListener[] = [];
     const feed = { listen: (listener: FeedListener) => void listeners.push(listener) } as unknown as Watch;
     const store = new Store<Inputs>([]);
-    const made = new ChassisSweeper({ database, feed, store, log: { ...silentLog, warn, info } });
+    made = new ChassisSweeper({ database, feed, store, log: { ...silentLog, warn, info } });
     for (const { put } of listeners) put?.('NodeNetwork', 'n1', { chassis: 'chassis-1' } as Inputs['NodeNetwork']);
     made.activate();
     return () => {
