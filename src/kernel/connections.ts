@@ -72,6 +72,12 @@ export const kernelSelector = ({ family, protocol, zone, original, reply }: Conn
   ...(protocolsWithPorts.has(protocol) ? ['-p', protocol, '--orig-port-dst', String(original.port)] : []),
 ];
 
+/** The arguments of `conntrack -D` for one TCP connection in all zones. */
+export const everyZoneSelector = ({ family, original }: Connection): readonly string[] => [
+  ...['-f', family, '-p', 'tcp', '--orig-src', original.source, '--orig-dst', original.destination],
+  ...['--orig-port-src', String(original.sourcePort), '--orig-port-dst', String(original.port)],
+];
+
 /** The arguments of `conntrack -D` for the flows of all clients with the same destination and endpoint. */
 export const kernelEndpointSelector = ({ family, protocol, zone, original, reply }: Connection): readonly string[] => [
   ...['-p', protocol, '-f', family, '--zone', String(zone)],

@@ -1,10 +1,15 @@
 /** Finds the flows through the node that an edit of `snat` or `snatExceptions` concerns, and the node's own flows to a floating address that has moved. */
-import type { Connection } from '../../kernel/connections.ts';
+import { type Connection, everyZoneSelector, kernelSelector } from '../../kernel/connections.ts';
 import { equal } from '../../store/equal.ts';
 import { type NodeEgress, nodeEgress } from '../egress/node-egress.ts';
 import { local } from '../facts.ts';
 import type { Check } from './check.ts';
-import { isOutdated as hasOutdatedSource, movedFloatingAddresses, nodeSnatRules } from './stale-snat.ts';
+import {
+  FIRST_EPHEMERAL_PORT,
+  isOutdated as hasOutdatedSource,
+  movedFloatingAddresses,
+  nodeSnatRules,
+} from './stale-snat.ts';
 
 /** The sources and destinations without SNAT, and the floating addresses. A new Subnet with SNAT changes nothing here, so it starts no search. */
 const specialCasesOf = ({ families }: NodeEgress): unknown =>
@@ -30,6 +35,12 @@ export const masquerading: Check<NodeEgress, NodeEgress> = {
     const isMisdirected = ({ original, reply }: Connection): boolean =>
       own.includes(original.source) && (moved.get(original.destination) ?? reply.source) !== reply.source;
     const isOutdated = (each: Connection): boolean => isMisdirected(each) || hasOutdatedSource(each, rules, earlier);
-    return [{ table: 'kernel', filter: { zone: 0 }, isOutdated }];
+    // A pod that reconnects from a fixed port may have to reset an earlier connection that its server still has. While OVN's zones
+    // track the outdated connection, the kernel finds that reset invalid.
+    const hasFixedPort = ({ protocol, original: { source, sourcePort, destination } }: Connection): boolean =>
+      protocol === 'tcp' && sourcePort < FIRST_EPHEMERAL_PORT && rules(source, destination) !== undefined;
+    const selector = (each: Connection): readonly string[] =>
+      hasFixedPort(each) ? everyZoneSelector(each) : kernelSelector(each);
+    return [{ table: 'kernel', filter: { zone: 0 }, isOutdated, selector }];
   },
 };

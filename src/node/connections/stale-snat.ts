@@ -10,7 +10,7 @@ import type { NodeEgress } from '../egress/node-egress.ts';
 const masqueraded = 'masqueraded';
 
 /** Where Linux's source ports for clients begin by default. Those of other systems begin higher. */
-const FIRST_EPHEMERAL_PORT = 32_768;
+export const FIRST_EPHEMERAL_PORT = 32_768;
 
 /** The source address that a peer sees of a pod, which is the pod's own address without SNAT; `undefined` if that is not known. */
 export type SnatRules = (pod: string, peer: string) => string | undefined;
