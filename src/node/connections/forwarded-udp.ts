@@ -6,6 +6,7 @@ import { isInRanges } from '../../net/cidr.ts';
 import { hostPort } from '../../net/text.ts';
 import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
+import { nodeLinks } from '../node-links/node-links.ts';
 import { appliesSnat, type Forward, type ForwardAction } from '../services/forward-actions.ts';
 import { localhost } from '../services/host-ports.ts';
 import { servicesTable } from '../services/kernel.ts';
@@ -62,7 +63,10 @@ export const forwardedUdpFlows: Check<ReadonlyMap<string, Forward>, string> = {
       // Only after an edit, because the SNAT may be another program's. Nodes always get SNAT.
       return changed.has(requestedOf(flow)) && !nodes.has(flow.original.source) && hasNeedlessSnat(forward, flow);
     };
-    const isOutdated = (flow: Connection): boolean => isWrongForAll(flow) || isWrongForClient(flow);
+    // The agent answers the DNS queries that it reads from the node's ends of the node links.
+    const agent = new Set(world.derive(nodeLinks, node).flatMap(({ veth }) => [veth.node.ipv4, veth.node.ipv6]));
+    const isOutdated = (flow: Connection): boolean =>
+      !agent.has(flow.reply.source) && (isWrongForAll(flow) || isWrongForClient(flow));
     const selector = (flow: Connection): readonly string[] =>
       kernelEndpointSelector(flow).concat(isWrongForAll(flow) ? [] : ['--orig-src', flow.original.source]);
     return [{ table: 'kernel', filter: { zone: 0, protocol: 'udp' }, isOutdated, selector, isApproximate: true }];

@@ -1,8 +1,10 @@
 // When the agent reads its conntrack tables, and what it deletes then.
 import assert from 'node:assert/strict';
+import { parseConnections } from '../../../../src/kernel/connections.ts';
 import { movedFloatingIPs } from '../../../../src/node/connections/floating-ips.ts';
 import { forwardedUdpFlows } from '../../../../src/node/connections/forwarded-udp.ts';
 import { connectionChecks } from '../../../../src/node/connections/index.ts';
+import { nodeLinks } from '../../../../src/node/node-links/node-links.ts';
 import { entry, SimulatedConnections, web } from '../../../support/operator/agent/connections.ts';
 
 describe('the reconciler of connections', () => {
@@ -83,6 +85,24 @@ describe('the reconciler of connections', () => {
       const clients = inKernel.map(({ selector }) => /--orig-src (\S+)/.exec(selector)?.[1]);
       assert.deepEqual(new Set(clients), new Set(['198.51.100.1']));
     });
+
+  it('leaves the DNS queries alone that a node link has led to the agent', () => {
+    agent.apply(
+      'Vpc red {}',
+      'Subnet red {vpc: red, cidrs: [10.1.0.0/24], namespaceSelector: {}, egress: {mode: Distributed}}',
+      'Pod t/p {nodeName: n1}',
+    );
+    const { world } = agent.store;
+    const { link, node } = world.derive(nodeLinks, 'n1')[0]!.veth;
+    const [search] = forwardedUdpFlows.searches(['10.96.0.10:53'], new Map(), world, 'n1');
+    const listing = [node.ipv4, '10.244.0.9'].map((server) =>
+      entry('udp', `${link.ipv4}:700`, '10.96.0.10:53', `${server}:5353`),
+    );
+    assert.deepEqual(
+      [...parseConnections(listing.join(''))].map((each) => search!.isOutdated(each)),
+      [false, true],
+    );
+  });
 
   it('deletes both directions of a floating IP that has left its pod', async () => {
     const moved = [...movedFloatingIPs.changes(new Map([['192.0.2.9', '10.1.0.2']]), new Map(), agent.store.world)];
