@@ -197,8 +197,8 @@ describe('an address that changes its holder', function () {
         await stream(underlayHost.netns, 'push', hostPort, ...Object.values(cluster.bed.node('n2').address)),
         await stream(underlayHost.netns, 'push', nodePort, ...Object.values(cluster.bed.node('n1').address)),
       ];
-      // In both families: the host behind the Gateway, the one behind the node, and the nodes with the hostPort and the NodePort.
-      await assertSenders(attached, (all) => all.length === 8);
+      // In both families: the host behind the Gateway, the one behind the node, and the node with the NodePort. A hostPort keeps its client's address.
+      await assertSenders(attached, (all) => all.length === 6);
       const sets = () => cluster.bed.sbctl('--bare', '--columns=addresses', 'list', 'Address_Set');
       assert.match(await sets(), /10\.70\.1\.10\b/);
 
