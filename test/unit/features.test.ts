@@ -34,9 +34,8 @@ describe('the hubs', () => {
     'src/kinds/node-network/agent-report.ts',
     'src/preview/plan/plan.ts',
   ];
-  // Which nodes are ours is no matter of one feature, although the hybrid overlay has the file.
   const feature =
-    /bgp|border|dpdk|egress|encrypt|enforcement|evpn|floating|gateway|hybrid(?!\/own-nodes)|mirror|offload|peering|qos|remote.?cluster|uplink|vpc.?claim/gi;
+    /bgp|border|dpdk|egress|encrypt|enforcement|evpn|floating|gateway|hybrid|mirror|offload|peering|qos|remote.?cluster|uplink|vpc.?claim/gi;
 
   for (const hub of hubs)
     it(`name no feature: ${hub}`, () => {
