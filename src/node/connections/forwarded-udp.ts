@@ -63,7 +63,7 @@ export const forwardedUdpFlows: Check<ReadonlyMap<string, Forward>, string> = {
       // Only after an edit, because the SNAT may be another program's. Nodes always get SNAT.
       return changed.has(requestedOf(flow)) && !nodes.has(flow.original.source) && hasNeedlessSnat(forward, flow);
     };
-    // The agent answers the DNS queries that it reads from the node's ends of the node links.
+    // For policies with domain names, DNS queries are redirected to the agent, which replies from the node's end of a node link.
     const agent = new Set(world.derive(nodeLinks, node).flatMap(({ veth }) => [veth.node.ipv4, veth.node.ipv6]));
     const isOutdated = (flow: Connection): boolean =>
       !agent.has(flow.reply.source) && (isWrongForAll(flow) || isWrongForClient(flow));

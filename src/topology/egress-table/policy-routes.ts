@@ -42,7 +42,7 @@ export function repeatedRules(
   return [...fitting, { key: '', family, priority: 0, offset: 0, action }];
 }
 
-/** The rules with rows that packets to these destinations can meet. Most routes are for destinations inside, which need no rule for each node. */
+/** The rules that can match packets to these destinations. If the router's own routes reach all of them, the rules for each node are left out. */
 function rulesFor(table: readonly EgressRule[], destinations: readonly Cidr[]): readonly EgressRule[] {
   const withRows = table.filter(({ action }) => action !== undefined);
   if (destinations.length === 0) return withRows;
@@ -51,7 +51,8 @@ function rulesFor(table: readonly EgressRule[], destinations: readonly Cidr[]): 
   const rules = withRows.filter((rule) => rangesOf(rule).length === 0 || rangesOf(rule).some(isMet));
   const inside = rules.filter(({ action }) => action === 'allow').flatMap(rangesOf);
   if (destinations.some((range) => without(range, inside).length > 0)) return rules;
-  // Nodes forward no clients from inside, apart from those behind static routes, for which `divertedClients` asks for SNAT.
+  // The rules for replies serve external clients that keep their address. A client behind a default route or a route by source gets SNAT
+  // instead if an `Allow` route matches its replies (`divertedClients`).
   return rules.filter(({ priority, isReplyToNode }) => priority >= routerPriority.local && !isReplyToNode);
 }
 
