@@ -1,4 +1,4 @@
-// The manual's page of benchmarks: a few figures, each with its method. report.ts writes all figures and their goals for contributors.
+// The manual's page of benchmarks: a few figures, each with its method. report.ts writes the goals for contributors.
 import type { ItemName, ItemResult, Measurement } from './measurement.ts';
 
 /** A measurement in words. */
@@ -139,7 +139,7 @@ export function benchmarkPage(results: readonly ItemResult[]): string {
     '<!-- Generated from bench/page.ts by `make bench`: do not edit. -->',
     '# Benchmarks',
     'This page shows how fast Subnetes is, and how much memory it needs. Each benchmark ran a whole test cluster on one small machine, so the times on your servers will differ. ' +
-      'The results also vary from run to run, so do not rely on small differences. [The full results](../contribute/benchmarks.md) have many more figures, and name the machine of each run.',
+      'The results also vary from run to run, so do not rely on small differences. [results.json](results.json) has many more figures, and [the list of runs](../contribute/benchmarks.md#runs) names their machines.',
     ...Object.entries(sections).flatMap(([question, paragraphs]) => sectionText(question, paragraphs, results)),
   ].join('\n\n')}\n`;
 }

@@ -1,4 +1,4 @@
-// What "make bench" leaves behind: results.json with everything, a page for users, and a page with all figures for contributors.
+// What "make bench" leaves behind: results.json with everything, a page for users, and a page of goals and runs for contributors.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Facts, type Goal, type ItemResult, itemNames, type Measurement, reaches } from './measurement.ts';
@@ -56,10 +56,6 @@ const table = (head: readonly string[], rows: readonly (readonly string[])[]): s
 const baselineText = ({ ceiling, unit }: Measurement): string =>
   ceiling === undefined ? '' : `${rounded(ceiling.value)} ${unit}: ${ceiling.what}`;
 
-/** The lowest and the highest ratio of the rounds. */
-const spreadText = ({ ratios = [] }: Measurement): string =>
-  ratios.length < 2 ? '' : `${rounded(Math.min(...ratios))} to ${rounded(Math.max(...ratios))}`;
-
 function verdictText({ verdict, goal, ratio = Number.NaN }: Measurement): string {
   if (verdict === 'met' && goal?.of === 'ratio' && !reaches(goal, ratio)) return 'met within 5 %';
   return { met: 'met', missed: '**missed**', shown: '' }[verdict];
@@ -70,61 +66,50 @@ const factsText = (facts: Facts): string =>
     .map(([name, value]) => `${name} ${value}`)
     .join(', ');
 
-/** The page for contributors: missed goals, then one table for each item. */
+/** The page for contributors: the goals, with the missed ones first, and how each item was run. */
 export function markdown(results: readonly ItemResult[]): string {
   const measurements = results.flatMap((each) => each.measurements);
-  const goals = measurements.filter(({ verdict }) => verdict !== 'shown');
-  const missed = goals.filter(({ verdict }) => verdict === 'missed');
-  const losses = missed.map((each) => [each.item, each.what, measuredText(each), goalText(each.goal)]);
+  const missed = measurements.filter(({ verdict }) => verdict === 'missed');
+  const met = measurements.filter(({ verdict }) => verdict === 'met');
+  const notes = missed.flatMap(({ what, note }) => (note === undefined ? [] : [`- ${what}: ${shortNote(note)}`]));
   return `${[
     '<!-- Generated from bench/report.ts by `make bench`: do not edit. -->',
-    '# All benchmark results',
-    'This page has every figure of `make bench`, and [the page for users](../bench/results.md) explains the main ones. The method of each benchmark is described in its file in the folder `bench`.',
-    'A baseline is measured in the same run as its figure, and the ratio is the figure divided by the baseline. The spread is the lowest and the highest ratio of the rounds. ' +
-      'The column "before" has the ratio of the previous run, or its value where there is no baseline. [results.json](../bench/results.json) also has the longer notes.',
+    '# Benchmark goals and runs',
+    '[results.json](../bench/results.json) has every figure of `make bench`, with its sizes, program versions and notes. [The page for users](../bench/results.md) explains the main figures. ' +
+      'To repeat one benchmark, run `make bench ONLY=NAME`. Its file in the folder `bench` describes its method.',
     '## Goals',
-    `${goals.length - missed.length} of ${goals.length} goals are met.${missed.length === 0 ? '' : ' Missed:'}`,
-    ...(missed.length === 0 ? [] : [table(['item', 'what', 'measured', 'goal'], losses)]),
-    ...results.map(section),
+    `${met.length} of ${met.length + missed.length} goals are met. A baseline is measured in the same run as its figure, and the ratio is the figure divided by the baseline.`,
+    table(['benchmark', 'what', 'measured', 'baseline', 'ratio', 'goal'], [...missed, ...met].map(goalRow)),
+    ...(notes.length === 0 ? [] : ['Notes on the missed goals:', notes.join('\n')]),
+    '## Runs',
+    ...[...new Set(results.map(({ machine }) => factsText(machine)))].flatMap((machine) => [
+      `Machine: ${machine}.`,
+      table(
+        ['benchmark', 'subject', 'date', 'commit', 'remarks'],
+        results.filter((each) => factsText(each.machine) === machine).map(runRow),
+      ),
+    ]),
   ].join('\n\n')}\n`;
 }
 
-function measuredText({ value, unit, ratio, goal }: Measurement): string {
-  return goal?.of === 'ratio' ? `${rounded(ratio ?? Number.NaN)} × baseline` : `${rounded(value)} ${unit}`;
-}
+const goalRow = (each: Measurement): readonly string[] => [
+  each.item,
+  each.what,
+  `${rounded(each.value)} ${each.unit}`,
+  baselineText(each),
+  each.ratio === undefined ? '' : rounded(each.ratio),
+  `${goalText(each.goal)}: ${verdictText(each)}`,
+];
 
 /** A long note is cut after its first sentence. */
 const shortNote = (note: string): string =>
   note.length <= longestNote ? note : `${note.split(/(?<=\.) /)[0]} More in results.json.`;
 
-function section(result: ItemResult): string {
-  const { item, title, at, commit, machine, busyCores, seconds, measurements, failure } = result;
-  const sizes = Object.assign({}, ...measurements.map((each) => each.sizes)) as Facts;
-  const versions = Object.assign({}, ...measurements.map((each) => each.versions)) as Facts;
-  const load =
-    busyCores > quietCores
-      ? ` **Beside other load:** ${busyCores.toFixed(1)} cores were busy before it began.`
-      : ` ${busyCores.toFixed(1)} cores were busy before it began.`;
-  const rows = measurements.map((each) => [
-    each.what,
-    `${rounded(each.value)} ${each.unit}`,
-    baselineText(each),
-    each.ratio === undefined ? '' : rounded(each.ratio),
-    spreadText(each),
-    each.before === undefined ? '' : rounded(each.before),
-    each.goal === undefined ? '' : `${goalText(each.goal)}: ${verdictText(each)}`,
-  ]);
-  const notes = measurements.flatMap(({ what, note }) => (note === undefined ? [] : [`- ${what}: ${shortNote(note)}`]));
-  return [
-    `## ${title}`,
-    `\`make bench ONLY=${item}\`, ${at.slice(0, 16)}Z, commit ${commit}, ${Math.round(seconds)} s; ${factsText(machine)}.${load}`,
-    ...(failure === undefined ? [] : [`**Not measured to its end:** ${failure}`]),
-    ...(rows.length === 0
-      ? []
-      : [
-          `Sizes: ${factsText(sizes)}. Programs: ${factsText(versions)}.`,
-          table(['what', 'measured', 'baseline', 'ratio', 'spread', 'before', 'goal'], rows),
-        ]),
-    ...(notes.length === 0 ? [] : [notes.join('\n')]),
-  ].join('\n\n');
+function runRow({ item, title, at, commit, busyCores, failure }: ItemResult): readonly string[] {
+  const remarks = [
+    ...(busyCores > quietCores ? [`**Beside other load:** ${busyCores.toFixed(1)} cores were busy at the start.`] : []),
+    // The failure can have several lines, which would end the table.
+    ...(failure === undefined ? [] : [`**Not measured to its end:** ${failure.replaceAll(/[\s|]+/g, ' ')}`]),
+  ];
+  return [item, title, at.slice(0, 10), commit, remarks.join(' ')];
 }

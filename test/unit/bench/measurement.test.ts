@@ -69,14 +69,16 @@ describe('the arithmetic of make bench', () => {
 describe('the report of make bench', () => {
   it('tells losses first, and who else was busy', () => {
     const missed = { ...finding, ceiling, goal: { of: 'ratio', atLeast: 0.9 }, note: 'Because.' } as const;
-    const text = markdown([result([finding, missed], 1.5)]);
+    const met = { ...finding, what: 'nodes', goal: { of: 'value', atMost: 8 } } as const;
+    const text = markdown([result([finding, met, missed], 1.5)]);
+    assert.match(text, /^1 of 2 goals are met\./m);
     assert.match(
       text,
-      /0 of 1 goals are met\. Missed:\n\n.*\n.*\n\| restart \| pods <&> \| 0\.800 × baseline \| ≥ 0\.9 × baseline \|\n/,
+      /--- \|\n\| restart \| pods <&> \| 8\.00 \/s \| 10\.0 \/s: nobody behind \| 0\.800 \| ≥ 0\.9 × baseline: \*\*missed\*\* \|\n\| restart \| nodes .*: met \|\n\n/,
     );
     assert.match(text, /^- pods <&>: Because\.$/m);
     assert.match(text, /\*\*Beside other load:\*\* 1\.5 cores/);
-    assert.match(text, /Sizes: PODS 5\. Programs: OVN 25\.03\./);
+    assert.match(text, /^\| restart \| Pods \| 2026-01-02 \| abc \|/m);
     assert.doesNotMatch(markdown([result([finding])]), /other load/);
     assert.equal(goalText({ of: 'value', atMost: 2 }), '≤ 2');
   });
@@ -102,7 +104,8 @@ describe('the report of make bench', () => {
   });
 
   it('cuts long notes', () => {
-    const text = markdown([result([{ ...finding, note: `Live memory. ${'A long profile. '.repeat(30)}` }])]);
+    const note = `Live memory. ${'A long profile. '.repeat(30)}`;
+    const text = markdown([result([{ ...finding, goal: { of: 'value', atMost: 7 }, note }])]);
     assert.match(text, /: Live memory\. More in results\.json\.$/m);
     assert.doesNotMatch(text, /long profile/);
   });
