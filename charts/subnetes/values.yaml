@@ -35,7 +35,7 @@ networkConfig: {}
 # Runs OVN and Open vSwitch as pods, for nodes that do not have them installed. To enable this, set databaseSelector, databaseNodes, or both.
 # If image is empty, the chart uses the image subnetes-ovn with the chart's version.
 # datapath chooses where Open vSwitch forwards packets: Kernel, or Userspace if the kernel lacks the module openvswitch.
-# With Userspace, a failure of Open vSwitch can take the whole node off the network (see "The userspace datapath" in the installation guide).
+# With Userspace, a failure of Open vSwitch can take the whole node off the network (see "The userspace datapath" in the manual).
 # Examples of the other values:
 #   databaseSelector: node-role.kubernetes.io/control-plane # a label (key or key=value) of the nodes that may run the OVN databases. Subnetes uses three of these nodes, or one if there are fewer than three
 #   databaseNodes: [{name: n1}] # pins the OVN databases to one or three nodes, for as long as these nodes are in the cluster
