@@ -25,6 +25,7 @@ const echoPort = 7001;
 const whoPort = 7002;
 
 interface GatewayStatus {
+  readonly addresses?: readonly string[];
   readonly activeNode?: string;
   readonly nodes?: readonly { readonly name: string; readonly state: string; readonly reason?: string }[];
   readonly conditions?: readonly { readonly type: string; readonly status: string; readonly reason: string }[];
@@ -166,6 +167,54 @@ describe('a Gateway', function () {
       await connection.works();
       console.log(`      a connection whose pod sends every ${connection.pause} s: ${await connection.close()}`);
     }
+  });
+
+  extendedIt("reaches another tenant's Gateway, also across a failover and after an address has moved", async () => {
+    const both = (number: number) => [`192.0.2.${number}`, `fd02::${number}`];
+    const on = (node: string, ...numbers: readonly number[]) => ({
+      external: { subnet: 'ext', addresses: numbers.flatMap(both) },
+      placement: { replicas: 1, nodeSelector: hostname(node) },
+    });
+    await cluster.namespaces('other');
+    await cluster.apply(
+      vpc('other'),
+      gateway('near', 130, { vpc: 'other', ...on('n3', 130, 132) }),
+      gateway('far', 131, { vpc: 'other', ...on('n2', 131) }),
+      subnet('other', 'other', ['10.1.1.0/24', 'fd01:1::/64'], {
+        ...namespaceNamed('other'),
+        egress: { mode: 'Centralized', gateways: ['near'] },
+      }),
+    );
+    await cluster.wait('vsub/other', 'condition=Ready', patience);
+    await isOn('n2', 'far');
+    const neighbour = await cluster.runPod('neighbour', { node: 'n3', namespace: 'other' });
+    // Each Gateway's router answers a ping itself, and must find the other router for that.
+    const reachEachOther = async (when: string) => {
+      for (const address of [130, 131, 132].flatMap(both))
+        await assertReaches(pod.from, address, `${address} ${when}`, patience);
+      for (const address of both(100)) await assertReaches(neighbour.from, address, `${address} ${when}`, patience);
+    };
+    await reachEachOther('at first');
+    await cluster.bed.node('n1').setUnderlay('down');
+    await isOn('n2');
+    await reachEachOther('after the failover');
+    await cluster.bed.node('n1').setUnderlay('up');
+    await isOn('n1');
+    await sessionsUp();
+    await reachEachOther('after the return');
+
+    // The first Gateway has a MAC address for the moving addresses, which OVN would keep for five minutes.
+    const holds = (name: string, count: number) =>
+      says(`it has ${count} addresses`, ({ addresses }) => addresses?.length === count, name);
+    await cluster.apply(gateway('near', 130, { vpc: 'other', ...on('n3', 130) }));
+    await holds('near', 2);
+    await cluster.apply(gateway('far', 131, { vpc: 'other', ...on('n2', 131, 132) }));
+    await holds('far', 4);
+    await isOn('n2', 'far');
+    await reachEachOther('after the move');
+
+    await cluster.deletePod('neighbour', 'other');
+    await cluster.kubectl('delete', 'vsub/other', 'vgw/near', 'vgw/far', 'vpc/other', '--timeout=60s');
   });
 
   extendedIt('fails over when Open vSwitch or ovn-controller of its node is killed, and recovers', async () => {

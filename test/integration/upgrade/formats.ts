@@ -29,6 +29,8 @@ const policies = parseAllDocuments(example)
   .filter(({ kind }) => kind === 'ClusterNetworkPolicy')
   .map(object);
 
+const gatewaysResolve = 'Gateways find each other by ARP and neighbour discovery';
+
 export const formats: readonly Format[] = [
   {
     number: 1,
@@ -39,6 +41,7 @@ export const formats: readonly Format[] = [
       'ACL.priority': 'they have places among the tiers',
       'ACL.tier': 'the same',
       'Address_Set.addresses': 'a private Subnet admits a pod that reaches itself by its own Service',
+      'Logical_Router.options': gatewaysResolve,
       'Logical_Router_Policy.match': 'what leaves by a node is known by the node that it is on, and not by its address',
       'Logical_Router_Policy.priority': 'places for Egresses and floating addresses were added below these',
       'Logical_Router_Port.options': 'a Gateway tells senders of packets that are too large for its Vpc',
@@ -58,6 +61,7 @@ export const formats: readonly Format[] = [
       'Address_Set.addresses': 'a private Subnet admits a pod that reaches itself by its own Service',
       'Load_Balancer.selection_fields': 'a Gateway chooses the same endpoint on every node',
       'Load_Balancer.vips': 'a Service whose endpoints differ between nodes no longer keeps them in template variables',
+      'Logical_Router.options': gatewaysResolve,
       'Logical_Router_Port.options': 'the MTU of a port on a VLAN leaves no room for the tag',
       'Logical_Switch.external_ids': 'an Egress, and no longer the Subnet, records that a switch is in its group',
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
@@ -71,6 +75,7 @@ export const formats: readonly Format[] = [
     installation: 'b26d2c98-bc93-4c36-a785-c5fa83373162',
     moreObjects: [],
     changes: {
+      'Logical_Router.options': gatewaysResolve,
       'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination',
       'Logical_Router_Port.options': 'the MTU of a port on a VLAN leaves no room for the tag',
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
@@ -84,6 +89,7 @@ export const formats: readonly Format[] = [
     installation: 'e517ee40-4598-42e0-964f-62d9a5e73dc8',
     moreObjects: [],
     changes: {
+      'Logical_Router.options': gatewaysResolve,
       'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination',
       'Logical_Router_Port.options': 'the MTU of a port on a VLAN leaves no room for the tag',
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
@@ -94,7 +100,10 @@ export const formats: readonly Format[] = [
     number: 5,
     installation: '2003c553-25ab-4aa1-bb4c-b72a0ac537b0',
     moreObjects: [],
-    changes: { 'QoS.match': 'the ranges of a rule are an address set, which also holds Services' },
+    changes: {
+      'Logical_Router.options': gatewaysResolve,
+      'QoS.match': 'the ranges of a rule are an address set, which also holds Services',
+    },
   },
 ];
 

@@ -2,6 +2,7 @@ rows:
   Gateway/has-it Logical_Router:
     name: gateway/has-it
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/has-it Logical_Router_Port 1:

@@ -2,6 +2,7 @@ rows:
   Gateway/was-ready Logical_Router:
     name: gateway/was-ready
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/was-ready Logical_Router_Port 1:

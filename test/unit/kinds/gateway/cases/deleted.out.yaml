@@ -2,6 +2,7 @@ rows:
   Gateway/used Logical_Router:
     name: gateway/used
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/used Logical_Router_Port 1:
@@ -100,6 +101,7 @@ rows:
   Gateway/serving Logical_Router:
     name: gateway/serving
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group:
       - <Gateway/serving Load_Balancer_Group>

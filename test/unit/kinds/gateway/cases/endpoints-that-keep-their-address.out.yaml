@@ -2,6 +2,7 @@ rows:
   Gateway/edge Logical_Router:
     name: gateway/edge
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group:
       - <Gateway/edge Load_Balancer_Group>

@@ -2,6 +2,7 @@ rows:
   Gateway/another-took-over Logical_Router:
     name: gateway/another-took-over
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/another-took-over Logical_Router_Port 1:
@@ -79,6 +80,7 @@ rows:
   Gateway/nobody-took-over-yet Logical_Router:
     name: gateway/nobody-took-over-yet
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/nobody-took-over-yet Logical_Router_Port 1:
@@ -152,6 +154,7 @@ rows:
   Gateway/stands-elsewhere Logical_Router:
     name: gateway/stands-elsewhere
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/stands-elsewhere Logical_Router_Port 1:
@@ -221,6 +224,7 @@ rows:
   Gateway/nobody-can Logical_Router:
     name: gateway/nobody-can
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/nobody-can Logical_Router_Port 1:

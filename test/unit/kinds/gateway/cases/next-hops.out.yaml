@@ -2,6 +2,7 @@ rows:
   Gateway/some Logical_Router:
     name: gateway/some
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/some Logical_Router_Port 1:
@@ -124,6 +125,7 @@ rows:
   Gateway/none Logical_Router:
     name: gateway/none
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/none Logical_Router_Port 1:
@@ -234,6 +236,7 @@ rows:
   Gateway/unwatched Logical_Router:
     name: gateway/unwatched
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/unwatched Logical_Router_Port 1:

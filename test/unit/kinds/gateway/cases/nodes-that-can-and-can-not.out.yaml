@@ -2,6 +2,7 @@ rows:
   Gateway/all Logical_Router:
     name: gateway/all
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/all Logical_Router_Port 1:
@@ -98,6 +99,7 @@ rows:
   Gateway/selects-nobody Logical_Router:
     name: gateway/selects-nobody
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/selects-nobody Logical_Router_Port 1:
@@ -190,6 +192,7 @@ rows:
   Gateway/denied Logical_Router:
     name: gateway/denied
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/denied Logical_Router_Port 1:
@@ -282,6 +285,7 @@ rows:
   Gateway/dead Logical_Router:
     name: gateway/dead
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/dead Logical_Router_Port 1:
@@ -374,6 +378,7 @@ rows:
   Gateway/without-uplink Logical_Router:
     name: gateway/without-uplink
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/without-uplink Logical_Router_Port 1:
@@ -466,6 +471,7 @@ rows:
   Gateway/without-agent Logical_Router:
     name: gateway/without-agent
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/without-agent Logical_Router_Port 1:
@@ -558,6 +564,7 @@ rows:
   Gateway/nobody-has-claimed-it Logical_Router:
     name: gateway/nobody-has-claimed-it
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/nobody-has-claimed-it Logical_Router_Port 1:
@@ -654,6 +661,7 @@ rows:
   Gateway/claimed-by-the-dead Logical_Router:
     name: gateway/claimed-by-the-dead
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/claimed-by-the-dead Logical_Router_Port 1:
@@ -750,6 +758,7 @@ rows:
   Gateway/claimed-by-one-that-leaves Logical_Router:
     name: gateway/claimed-by-one-that-leaves
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/claimed-by-one-that-leaves Logical_Router_Port 1:

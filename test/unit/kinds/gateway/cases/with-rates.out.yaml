@@ -2,6 +2,7 @@ rows:
   Gateway/out Logical_Router:
     name: gateway/out
     options:
+      dynamic_neigh_routers: "true"
       mac_binding_age_threshold: "300"
     load_balancer_group: []
   Gateway/out Logical_Router_Port 1:
