@@ -3,6 +3,7 @@
  * policies of both ends see the two pods, and no node applies SNAT. A private Vpc has the node ports of the Services that it exposes.
  */
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import { hasNewBehavior } from '../../model/compatibility.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses, servicesByNodePort } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
@@ -15,6 +16,7 @@ import { rangesUsedIn } from '../claims/own-ranges.ts';
 import { exposesServices } from '../egress/egress.ts';
 import { hasStrictEntryPoints } from '../join-network/enforcement.ts';
 import { joinPortsIn } from '../join-network/node-addresses.ts';
+import { exposingNodes } from '../node-links/service-links.ts';
 import { listingVpcOf } from './offered-services.ts';
 import type { ServiceInVpc } from './service-vpcs.ts';
 import { type Backend, isForwarded } from './services.ts';
@@ -73,18 +75,52 @@ const entryPointAddressesOfNode: Derivation<Inputs, readonly string[], [vpc: str
     (world.get('Node', node)?.addresses ?? []).filter((address) => world.derive(entryPointAddresses, vpc).has(address)),
 };
 
+/** The addresses of the nodes that a private Vpc has selected for its exposed Services; `undefined` if its pods have the node ports of all nodes. */
+const selectedAddresses: Derivation<Inputs, ReadonlyMap<string, NodeAddress> | undefined, [vpc: string]> = {
+  name: 'selectedEntryPointAddresses',
+  compute(world, vpc) {
+    const nodes = hasNewBehavior(world, 'exposedNodePorts') ? exposingNodes(world, vpc) : undefined;
+    const addressesOf = (node: string) =>
+      world
+        .derive(entryPointAddressesOfNode, privateVpcs, node)
+        .map((address): [string, NodeAddress] => [address, { node, family: familyOf(address)! }]);
+    return nodes && new Map(nodes.flatMap(addressesOf));
+  },
+};
+
+/** How many addresses of a family have node ports. @param exposing the private Vpc that exposes the Service, or the empty text */
+const addressCount: Derivation<Inputs, number, [scope: string, exposing: string, family: Family]> = {
+  name: 'entryPointAddressCount',
+  compute(world, scope, exposing, family) {
+    const all = (exposing && world.derive(selectedAddresses, exposing)) || world.derive(entryPointAddresses, scope);
+    return [...all.values()].filter((at) => at.family === family).length;
+  },
+};
+
+/** How many pairs of an address and a node port a Service takes of the limit. @param scope a Vpc, or {@link privateVpcs} */
+const pairsOfService: Derivation<Inputs, number, [service: string, scope: string]> = {
+  name: 'entryPointPairsOfService',
+  compute(world, key, scope) {
+    const { clusterIPs = [], ports = [] } = world.get('Service', key) ?? {};
+    const exposing = (scope === privateVpcs && listingVpcOf(world, key, 'exposedServices')) || '';
+    const counts = clusterIPs.map((address) =>
+      world.derive(addressCount, scope, exposing, familyOf(address) ?? 'ipv4'),
+    );
+    return (
+      counts.reduce((sum, count) => sum + count, 0) * ports.filter(({ nodePort }) => nodePort !== undefined).length
+    );
+  },
+};
+
 /** The Services whose node ports do not fit into {@link MAX_NODE_DOORS}. Older ones come first. */
 const servicesPastLimit: Derivation<Inputs, ReadonlySet<string>> = {
   name: 'servicesPastEntryPointLimit',
   compute(world, vpc) {
-    const addresses = { ipv4: 0, ipv6: 0 };
-    for (const { family } of world.derive(entryPointAddresses, vpc).values()) addresses[family] += 1;
     const services = world.list(servicesByNodePort, '').map((key) => ({ key, service: world.get('Service', key)! }));
     const past = new Set<string>();
     let room = MAX_NODE_DOORS;
-    for (const { key, service } of services.sort((a, b) => byAge(a.service, b.service))) {
-      const perPort = service.clusterIPs.reduce((sum, address) => sum + addresses[familyOf(address) ?? 'ipv4'], 0);
-      const needed = perPort * service.ports.filter(({ nodePort }) => nodePort !== undefined).length;
+    for (const { key } of services.sort((a, b) => byAge(a.service, b.service))) {
+      const needed = world.derive(pairsOfService, key, vpc);
       if (needed > room) past.add(key);
       else room -= needed;
     }
@@ -107,10 +143,9 @@ export const isExposedBy = (world: World<Inputs>, key: string, vpc: string): boo
 export function nodePortAddresses(world: World<Inputs>, key: string, vpc: string): ReadonlyMap<string, NodeAddress> {
   const scope = isExposedBy(world, key, vpc) ? privateVpcs : vpc;
   if (world.derive(isPastEntryPointLimit, key, scope)) return new Map();
-  const all = world.derive(entryPointAddresses, scope);
-  return scope === vpc
-    ? all
-    : new Map([...all].filter(([address]) => !isInRanges(world.derive(rangesUsedIn, vpc), address)));
+  if (scope === vpc) return world.derive(entryPointAddresses, vpc);
+  const all = world.derive(selectedAddresses, vpc) ?? world.derive(entryPointAddresses, scope);
+  return new Map([...all].filter(([address]) => !isInRanges(world.derive(rangesUsedIn, vpc), address)));
 }
 
 /** Whether the pods of a private Vpc have the node ports of a Service only at the first InternalIP of their own node, which takes one entry. */

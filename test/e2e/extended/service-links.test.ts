@@ -113,6 +113,13 @@ describe('service links', function () {
     assert.doesNotMatch(shared, /169\.254\./);
   });
 
+  it("give a tenant's pods their own NodePorts at the chosen nodes only", async () => {
+    const at = (node: string, family: number) =>
+      tcp(scene.red.from, scene.addressesOf(node)[family], nodePorts.red.name);
+    await untilAnswers(scene.red.from, scene.addressesOf('n1'), nodePorts.red.name, 'red');
+    for (const family of [0, 1]) await assertBlocked('the NodePort of n2', at('n2', family), at('n1', family));
+  });
+
   it("keep the packets of other pods off the nodes' network where there is no link", async () => {
     const stranger = await cluster.runPod('stranger', { node: 'n2' });
     for (const address of scene.red.clusterIPs)

@@ -134,4 +134,19 @@ describe("a private Vpc's own NodePorts", () => {
       [undefined, '10.1.0.2:80', undefined],
     );
   });
+
+  it('exist only at the selected nodes, unless the installation keeps the old behaviour', () => {
+    const selected = start().apply(
+      'Node n2 with {labels: {role: edge}, status: {addresses: [{type: InternalIP, address: 172.30.0.12}]}}',
+      'Service red/web {type: NodePort, clusterIPs: [10.96.0.8], ports: [{port: 80, nodePort: 30080}]}',
+      slice('red', '10.1.0.2'),
+      'Vpc red {exposedServices: [{namespace: red, name: web}], exposedNodeSelector: {matchLabels: {role: edge}}}',
+    );
+    const nodePorts = (behavior: string) =>
+      Object.keys(entries(selected.apply(config(`New, exposedNodePorts: ${behavior}`)))).filter((each) =>
+        each.endsWith(':30080'),
+      );
+    assert.deepEqual(nodePorts('New'), ['172.30.0.12:30080']);
+    assert.deepEqual(nodePorts('Old'), ['172.30.0.11:30080', '172.30.0.12:30080']);
+  });
 });
