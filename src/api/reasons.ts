@@ -295,6 +295,16 @@ export const reasonEntries = [
     cure: 'Delete unused objects in the namespace, or ask the network admin to raise the limit.',
   },
   {
+    reason: 'NoLinkNumber',
+    type: 'Accepted',
+    status: 'False',
+    kinds: ['Vpc', 'Gateway', 'VpcClaim'],
+    endedBy: 'person',
+    meaning:
+      'The cluster has too many Vpcs, Gateways or nodes, so no number is left for a connection that this network needs, such as the one for cluster DNS and egress.',
+    cure: 'Delete unused Vpcs or Gateways, or use another cluster. The object gets the next number that becomes free.',
+  },
+  {
     reason: 'RefusedInBackup',
     type: 'Accepted',
     status: 'False',
@@ -753,6 +763,28 @@ export const reasonEntries = [
     meaning:
       'Running pods work, but the Subnet or one of its address pools has no free address. On a VpcClass, this reason means that no free range is left for new Subnets. The controller then rejects new VpcClaims, which also report Exhausted.',
     cure: 'If a Subnet is full, widen its spec.cidrs or create a second Subnet, as the message says. If an address pool is full, add ranges to the pool.',
+  },
+  {
+    reason: 'NearLimit',
+    type: 'Ready',
+    status: 'True',
+    kinds: ['NetworkConfig', 'Vpc', 'NodeNetwork'],
+    severity: 'risk',
+    rank: 135,
+    meaning: 'At least 90 % of a hard limit of Subnetes or OVN is in use. Objects beyond the limit will not work.',
+    cure: 'The message names the limit, and how to use less of it.',
+  },
+  {
+    reason: 'LimitReached',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['Vpc', 'Subnet', 'Gateway', 'VpcPeering', 'VpcClaim', 'NodeNetwork'],
+    endedBy: 'person',
+    rank: 127,
+    traits: ['hasTunnels'],
+    meaning:
+      'A hard limit keeps the object from working completely: the number of networks or nodes with VXLAN tunnels, the endpoints of exposed or shared Services, or the conntrack zones of a node.',
+    cure: 'The message names the limit, and how to use less of it.',
   },
   {
     reason: 'AwaitingPeer',

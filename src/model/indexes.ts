@@ -3,6 +3,7 @@
 import { familyOfText } from '../net/text.ts';
 import { type Index, indexName, indexValue } from '../store/store.ts';
 import { isAllocated } from './addressing/ip-facts.ts';
+import { capacityIndexes } from './capacity-indexes.ts';
 import type { Inputs, IPFacts, NodeNetworkFacts } from './facts.ts';
 import { labelTerms, requiredLabel, selectorTerms } from './kubernetes/selector.ts';
 import { mirrorClaim } from './mirror-sinks.ts';
@@ -158,6 +159,7 @@ export function claimedMac(ip: IPFacts): string | undefined {
 /** All indexes. */
 export const indexes: readonly Index<Inputs>[] = [
   ...claimIndexes,
+  ...capacityIndexes,
   {
     name: subnetsOfVpc,
     kind: 'Subnet',

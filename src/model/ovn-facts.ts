@@ -12,6 +12,12 @@ export interface PortFacts {
   readonly permitsMore?: true;
 }
 
+/** A logical switch or router in the northbound database, by its UUID. */
+export interface DatapathFacts {
+  /** Such as `Subnet/web`; `undefined` for a row of another program. */
+  readonly owner: string | undefined;
+}
+
 /** A BFD session of a Gateway with a physical router, by `BFD.logical_port` and `BFD.dst_ip`. */
 export interface BFDSessionFacts {
   /** Whether the router answers. */

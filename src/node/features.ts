@@ -7,6 +7,7 @@ import { evpnHealth } from './evpn/vteps.ts';
 import type { NodeFeature } from './feature.ts';
 import { firewallHealth } from './firewall/firewall.ts';
 import { trafficHealth } from './health/own-fitness.ts';
+import { conntrackZonesHealth } from './host/conntrack-zones.ts';
 import { dpdkHealth } from './host/dpdk.ts';
 import { switchHealth, tunnelEndHealth } from './host/health.ts';
 import { hostNetworksHealth } from './host/host-networks.ts';
@@ -49,6 +50,7 @@ export const nodeFeatures: readonly NodeFeature[] = [
   dropInHealth,
   podMtuHealth,
   floodLimitHealth,
+  conntrackZonesHealth,
   attachmentsHealth,
   kernelHealth,
   tunnelProbesHealth,

@@ -377,6 +377,19 @@ class Run implements Simulation {
         const wanted = resolved ? whole(translation) : held;
         if (wanted) this.outputs.set(owner, wanted);
       }
+    this.#storeDatapaths();
+  }
+
+  /** Stores the switches and routers as the controller finds them in the database, for the warning about their number. */
+  #storeDatapaths(): void {
+    const outdated = new Set(this.#store.keys('Datapath'));
+    for (const [owner, { rows }] of this.outputs)
+      for (const { table, uuid } of rows) {
+        if (table !== 'Logical_Switch' && table !== 'Logical_Router') continue;
+        outdated.delete(uuid);
+        this.#store.put('Datapath', uuid, { owner });
+      }
+    for (const uuid of outdated) this.#store.remove('Datapath', uuid);
   }
 
   #wasProgrammed(owner: string): boolean {

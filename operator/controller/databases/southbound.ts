@@ -1,7 +1,8 @@
 /**
- * The controller's connection to OVN_Southbound, from which it reads the chassis that carries each Gateway, and who holds each virtual IP. The only
- * write there is the chassis sweeper's.
+ * The controller's connection to OVN_Southbound, from which it reads the chassis that carries each Gateway, who holds each virtual IP, and the
+ * tunnel keys of switches and routers. The only write there is the chassis sweeper's.
  */
+
 import type { Log } from '../../../src/log.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
 import { borderPrefix, gatewayExternalPortName } from '../../../src/model/port-names.ts';
@@ -9,6 +10,7 @@ import { OvsdbClient, type OvsdbClientOptions, type Row } from '../../../src/ovs
 import type { Line } from '../../../src/reconcile/line.ts';
 import { type SouthboundTables, southboundDatabase } from '../../../src/southbound/tables.ts';
 import { BorderClaims } from '../clusters/border-claims.ts';
+import { feedDatapathKeys } from './datapaths.ts';
 
 /** `Port_Binding.logical_port` of a gateway's router port is `cr-` and the `Logical_Router_Port.name`. */
 const PREFIX = 'cr-';
@@ -36,6 +38,7 @@ export function southboundClient({
     tables: {
       Chassis: { columns: ['name', 'hostname'], indexes: ['name'] },
       Chassis_Private: { columns: ['name'], indexes: ['name'] },
+      Datapath_Binding: { columns: ['tunnel_key', 'external_ids'] },
       Port_Binding: {
         columns: ['logical_port', 'type', 'chassis', 'virtual_parent'],
         // A monitor shows the rows that meet any of its conditions (ovsdb-server(7), monitor_cond).
@@ -59,6 +62,7 @@ export function southboundClient({
  */
 export function feedSouthbound(database: OvsdbClient, line: Line<Inputs>): void {
   feedVirtualPorts(database, line);
+  feedDatapathKeys(database, line);
   const told = new Set<string>();
   const claims = new BorderClaims((port, facts) => line.put('GatewayPort', port, facts));
   const tell = (row: Row) => {

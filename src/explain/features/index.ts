@@ -5,6 +5,7 @@ import type { FeatureView } from '../feature-view.ts';
 import { addressingView } from './addressing.ts';
 import { besideView } from './beside.ts';
 import { bgpView } from './bgp.ts';
+import { capacityView } from './capacity.ts';
 import { clustersView } from './clusters.ts';
 import { clustersetView } from './clusterset.ts';
 import { compatibilityView } from './compatibility.ts';
@@ -30,6 +31,7 @@ const views = [
   hybridView,
   podsView,
   floodLimitView,
+  capacityView,
   besideView,
   machinesView,
   tenancyView,

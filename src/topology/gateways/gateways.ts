@@ -382,14 +382,18 @@ function addressTaken(text: string, holder: string, fix = 'release this one'): F
 }
 
 /** The number of transit links of a Vpc. */
-const SLOTS = 4096;
+export const mostTransitLinks = 4096;
 
 /** The number of each Gateway's transit link in a Vpc. */
 const transitSlots: Derivation<Inputs, ReadonlyMap<string, number>> = {
   name: 'transitSlots',
   compute(world, vpc) {
     const gateways = world.list(gatewaysOfVpc, vpc).map((name) => world.get('Gateway', name)!);
-    return numbersOf(SLOTS, (name) => createHash('sha256').update(name).digest().readUInt16BE(0), gateways.sort(byAge));
+    return numbersOf(
+      mostTransitLinks,
+      (name) => createHash('sha256').update(name).digest().readUInt16BE(0),
+      gateways.sort(byAge),
+    );
   },
 };
 

@@ -12,7 +12,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { numbersOf } from '../claims/numbers.ts';
 
 /** How many veth pairs fit into their network: a /30 each. */
-const mostVeths = 4096;
+export const mostVeths = 4096;
 
 /** A Vpc may need a service link for the probes of a migrating machine. */
 const migratesMachines: Derivation<Inputs, boolean> = {

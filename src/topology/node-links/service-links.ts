@@ -23,7 +23,7 @@ import { listsOwnServices } from './node-link-numbers.ts';
 import { listedClients } from './shared-clients.ts';
 
 /** The addresses of the IPv4 range without network, router and broadcast. */
-const mostNodes = 8189;
+export const mostNodes = 8189;
 
 const listsServices = (world: World<Inputs>, vpc: string): boolean =>
   listsOwnServices(world.get('Vpc', vpc)?.spec ?? {});

@@ -43,6 +43,23 @@ function targetsOf(world: World<Inputs>, service: string, field: RelayedList): r
   return [...toClusterIPs, ...toEndpoints];
 }
 
+const relayedServices = (world: World<Inputs>, vpc: string, field: RelayedList): readonly string[] => [
+  ...new Set([...listedBy(world, vpc, field), ...offeredBy(world, vpc, field)]),
+];
+
+/** How many relays one list of a Vpc can have. */
+export const relayCapacity = (field: RelayedList): number =>
+  relayPortRanges[field].last - relayPortRanges[field].first + 1;
+
+const targetCount: Derivation<Inputs, number, [service: string, field: RelayedList]> = {
+  name: 'relayTargetCount',
+  compute: (world, service, field) => new Set(targetsOf(world, service, field).map(relayKey)).size,
+};
+
+/** How many it needs. */
+export const wantedRelayCount = (world: World<Inputs>, vpc: string, field: RelayedList): number =>
+  relayedServices(world, vpc, field).reduce((sum, key) => sum + world.derive(targetCount, key, field), 0);
+
 const recentRelays = (world: World<Inputs>, vpc: string, field: RelayedList): readonly Relay[] =>
   world.get('RecentRelays', recentRelaysKey(vpc, field))?.relays ?? [];
 
@@ -50,16 +67,17 @@ const recentRelays = (world: World<Inputs>, vpc: string, field: RelayedList): re
 export const currentRelays: Derivation<Inputs, ReadonlyMap<string, Relay>, [vpc: string, field: RelayedList]> = {
   name: 'currentRelays',
   compute(world, vpc, field) {
-    const services = new Set([...listedBy(world, vpc, field), ...offeredBy(world, vpc, field)]);
     const wanted = new Map(
-      [...services].flatMap((key) => targetsOf(world, key, field)).map((each) => [relayKey(each), each]),
+      relayedServices(world, vpc, field)
+        .flatMap((key) => targetsOf(world, key, field))
+        .map((each) => [relayKey(each), each]),
     );
-    const { first, last } = relayPortRanges[field];
+    const { first } = relayPortRanges[field];
     // Agents must compute the controller's ports for shared Services, so only the ports of exposed ones may depend on the past.
     const past = field === 'exposedServices' ? recentRelays(world, vpc, field) : [];
     const kept = new Map(past.map((relay) => [relayKey(relay), relay.relayPort - first]));
     const numbers = numbersOf(
-      last - first + 1,
+      relayCapacity(field),
       (key) => createHash('sha256').update(key).digest().readUInt32BE(0),
       [...new Set([...kept.keys(), ...wanted.keys()])].sort().map((name) => ({ meta: { name }, link: kept.get(name) })),
     );

@@ -217,22 +217,6 @@ export const usesVxlan: Derivation<Inputs, boolean> = {
   },
 };
 
-/** Logical switches and routers that OVN can connect with VXLAN; with Geneve there are 16 million. */
-const mostVxlanNetworks = 4095;
-
-/** The warning if the cluster has more networks than OVN can connect; else empty. */
-export const networkShortage: Derivation<Inputs, string> = {
-  name: 'networkShortage',
-  compute(world) {
-    if (!world.derive(usesVxlan, '')) return '';
-    // A Vpc has a router, and with a nodeAttachment a switch for the nodes; a Gateway has a router.
-    const vpcs = world.all('Vpc').length + world.derive(attachedVpcs, '').length;
-    const count = world.all('Subnet').length + vpcs + world.all('Gateway').length;
-    if (count <= mostVxlanNetworks) return '';
-    return `Subnets, Vpcs and Gateways need ${count} OVN networks. With VXLAN tunnels on any node there can be ${mostVxlanNetworks}, and the latest don't work. Use Geneve on all nodes (NetworkConfig spec.encapsulation, NodeNetwork spec.tunnel.encapsulation), or delete some.`;
-  },
-};
-
 /** Names of the accepted Subnets of a Vpc, sorted. */
 export const acceptedSubnetsOf: Derivation<Inputs, readonly string[]> = {
   name: 'acceptedSubnetsOf',

@@ -20,7 +20,14 @@ export interface Trouble {
 
 /** A reason that no set of objects gives. */
 export interface Elsewhere {
-  readonly needs: 'a node' | 'the secondary role' | 'a database' | 'another cluster' | 'time' | 'a bug';
+  readonly needs:
+    | 'a node'
+    | 'the secondary role'
+    | 'a database'
+    | 'another cluster'
+    | 'thousands of objects'
+    | 'time'
+    | 'a bug';
   /** The test that brings it about, below test/. */
   readonly test: string;
   /** What that test calls it, if not by the reason. */

@@ -13,6 +13,7 @@ import { pods } from './pods.ts';
 import { references } from './references.ts';
 
 const agentReport: Elsewhere = { needs: 'a node', test: 'unit/kinds/node-network/agent-report.test.ts' };
+const capacity: Elsewhere = { needs: 'thousands of objects', test: 'unit/topology/capacity.test.ts' };
 
 /** The world's trouble, and what only a node can see. */
 const elsewhere: Partial<Record<Reason, Elsewhere>> = {
@@ -26,6 +27,9 @@ const elsewhere: Partial<Record<Reason, Elsewhere>> = {
   DatabaseUnreachable: { needs: 'a database', test: 'unit/kinds/network-config/cases/database-away.out.yaml' },
   Contested: { needs: 'a database', test: 'unit/kinds/qos-policy/cases/follows-the-ports.out.yaml' },
   DeletionWithheld: { needs: 'a database', test: 'integration/laws/laws.test.ts', as: 'deletionsWithheld' },
+  NoLinkNumber: capacity,
+  NearLimit: capacity,
+  LimitReached: capacity,
   Internal: { needs: 'a bug', test: 'integration/reconcile/line.test.ts', as: "'failed'" },
   Expired: { needs: 'time', test: 'unit/kinds/mirror-session/cases/over.out.yaml' },
   ServiceAddressPending: { needs: 'time', test: 'unit/topology/snat-service.test.ts' },

@@ -1,0 +1,48 @@
+/** The warnings of `subnetes status` about a cluster that grows too large. */
+import { findCondition, type Vpc } from '../../api/index.ts';
+import { withCommas } from '../../model/capacity.ts';
+import { firstNames } from '../../model/verdict.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { FeatureView, Listing } from '../feature-view.ts';
+import { marked } from '../lines.ts';
+
+/** From so many pairs of a node and a Vpc that exposes Services on all nodes, the admin should choose nodes. Each pair is a port, which every node must know. */
+export const COSTLY_EXPOSURE = 5000;
+
+/** The summary has one sentence with cause and fix for each warning, and is absent without any. */
+export const capacityView: FeatureView<{ readonly capacity?: readonly string[] }> = {
+  status: {
+    kinds: ['Vpc', 'NodeNetwork'],
+    read(listing) {
+      const capacity = [...objectsNearLimits(listing), ...costlyExposure(listing)];
+      return capacity.length > 0 ? { capacity } : {};
+    },
+    lines: ({ capacity = [] }) => capacity.map((text) => marked('warning', text)),
+  },
+};
+
+/** Objects with the same message share a line. */
+function objectsNearLimits({ config, all }: Listing): readonly string[] {
+  const objects = { NetworkConfig: config ? [config] : [], Vpc: all('Vpc'), NodeNetwork: all('NodeNetwork') };
+  return Object.entries(objects).flatMap(([kind, ofKind]) => {
+    const names = new Map<string, string[]>();
+    for (const { metadata, status } of ofKind) {
+      const ready = findCondition(status?.conditions, 'Ready');
+      if (ready?.reason === 'NearLimit') getOrCreate(names, ready.message, () => []).push(metadata.name);
+    }
+    return [...names].map(([message, each]) => `${kind} ${firstNames(each)}: ${message}`);
+  });
+}
+
+/** With `servicesForNodes`, a Vpc needs every node whatever its selector. */
+const exposesEverywhere = ({ spec, status }: Vpc): boolean =>
+  Boolean(status?.exposedServices?.length) && !spec?.exposedNodeSelector && !spec?.servicesForNodes?.length;
+
+function costlyExposure({ all }: Listing): readonly string[] {
+  const vpcs = all('Vpc').flatMap((vpc) => (exposesEverywhere(vpc) ? vpc.metadata.name : []));
+  const nodes = all('NodeNetwork').length;
+  if (vpcs.length * nodes < COSTLY_EXPOSURE) return [];
+  return [
+    `Vpcs that expose Services on all ${withCommas(nodes)} nodes take ${withCommas(vpcs.length * nodes)} ports in OVN, and memory on every node: ${firstNames(vpcs)}. Choose a few nodes with exposedNodeSelector in these Vpcs or in their VpcClass`,
+  ];
+}

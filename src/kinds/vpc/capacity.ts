@@ -1,0 +1,57 @@
+/** What a Vpc's condition Ready says about the hard limits that the Vpc is near or beyond. */
+import type { Verdict } from '../../api/index.ts';
+import { isNearLimit, mostOf, nearLimits, withCommas } from '../../model/capacity.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { platformOwner } from '../../northbound/platform-access.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { vpcLinkWarnings } from '../../topology/capacity/link-numbers.ts';
+import { missingPortKeys, missingTunnelKey } from '../../topology/capacity/tunnel-keys.ts';
+import { serviceLinkPorts } from '../../topology/node-links/service-links.ts';
+import { clientNodesOf, mostClientNodes } from '../../topology/platform-access/clients.ts';
+import { type RelayedList, relayCapacity, wantedRelayCount } from '../../topology/services/relay-ports.ts';
+
+const relayedLists = ['exposedServices', 'sharedServices'] as const;
+
+/** A derivation, so that most changes of endpoints do not concern the report. */
+const relayUse: Derivation<Inputs, 'near' | 'beyond' | undefined, [vpc: string, field: RelayedList]> = {
+  name: 'relayUse',
+  compute(world, vpc, field) {
+    const wanted = wantedRelayCount(world, vpc, field);
+    if (wanted > relayCapacity(field)) return 'beyond';
+    return isNearLimit(wanted, relayCapacity(field)) ? 'near' : undefined;
+  },
+};
+
+const fewerEndpoints = 'Each port of an endpoint counts. List fewer Services, or give them fewer pods or ports.';
+
+function missingRelays(world: World<Inputs>, vpc: string): Finding | undefined {
+  const field = relayedLists.find((each) => world.derive(relayUse, vpc, each) === 'beyond');
+  return (
+    field && {
+      reason: 'LimitReached',
+      message: `The Services in ${field} can have ${withCommas(relayCapacity(field))} endpoints together, and the others get no traffic. ${fewerEndpoints}`,
+    }
+  );
+}
+
+/** The verdict for a Vpc that is otherwise Ready. @param attachedNodes how many nodes are on its join network */
+export function capacityVerdict(world: World<Inputs>, vpc: string, attachedNodes: number, notes: string): Verdict {
+  const clientNodes = clientNodesOf(world, vpc).served.length;
+  const beyond =
+    (clientNodes > 0 ? missingTunnelKey(world, platformOwner) : undefined) ??
+    missingPortKeys(world, attachedNodes + world.derive(serviceLinkPorts, vpc).size) ??
+    missingRelays(world, vpc);
+  if (beyond) return { status: 'False', ...beyond };
+  const near = nearLimits([
+    ...vpcLinkWarnings(world, vpc),
+    isNearLimit(clientNodes, mostClientNodes) &&
+      `${mostOf(mostClientNodes)} nodes on which platformAccess can serve clients run some. Add a podSelector that leaves DaemonSets out, or run the clients on fewer nodes.`,
+    ...relayedLists.map(
+      (field) =>
+        world.derive(relayUse, vpc, field) === 'near' &&
+        `${mostOf(relayCapacity(field))} endpoints that the Services in ${field} can have exist. ${fewerEndpoints}`,
+    ),
+  ]);
+  return { status: 'True', reason: near?.reason ?? 'Ready', message: [near?.message, notes].filter(Boolean).join(' ') };
+}

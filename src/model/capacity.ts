@@ -1,0 +1,18 @@
+/** When Subnetes warns of a hard limit. A warning has no count, so that one more object causes no write of a status. */
+import type { Finding } from './verdict.ts';
+
+const WARNING_PERCENT = 90;
+
+/** The start of a sentence such as "At least 90 % of the 4,096 link numbers are in use". */
+export const mostOf = (limit: number): string => `At least ${WARNING_PERCENT} % of the ${withCommas(limit)}`;
+
+export const withCommas = (limit: number): string => String(limit).replace(/\B(?=(\d{3})+$)/g, ',');
+
+/** Whether so much of a limit is in use that a condition warns. */
+export const isNearLimit = (used: number, limit: number): boolean => used * 100 >= limit * WARNING_PERCENT;
+
+/** One finding for all warnings of an object; `undefined` if it has none. */
+export function nearLimits(warnings: readonly (string | false | undefined)[]): Finding | undefined {
+  const message = warnings.filter(Boolean).join(' ');
+  return message === '' ? undefined : { reason: 'NearLimit', message };
+}

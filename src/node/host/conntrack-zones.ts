@@ -1,0 +1,24 @@
+/** Warns before ovn-controller runs out of conntrack zones. It takes one for each local port, and two for each switch and router that the node needs. */
+import { isNearLimit, mostOf, nearLimits, withCommas } from '../../model/capacity.ts';
+import { local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
+
+/** `MAX_CT_ZONES` in OVN's controller/ct-zone.h. */
+export const mostZones = 65_535;
+
+const fix = 'Move pods, Gateways or the clients of platformAccess to other nodes, or select this node for fewer Vpcs.';
+
+export const conntrackZonesHealth: NodeFeature = {
+  *findings(world) {
+    const used = world.get('Zones', local)?.byPort.size ?? 0;
+    if (used >= mostZones)
+      yield {
+        reason: 'LimitReached',
+        message: `All ${withCommas(mostZones)} conntrack zones of the node are in use, so OVN can't track the connections of further pods and networks separately. ${fix}`,
+      };
+    else
+      yield nearLimits([
+        isNearLimit(used, mostZones) && `${mostOf(mostZones)} conntrack zones of the node are in use. ${fix}`,
+      ]);
+  },
+};

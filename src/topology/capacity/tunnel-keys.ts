@@ -1,0 +1,63 @@
+/**
+ * The limits of VXLAN, whose header has 12 bits for the key of a logical switch or router, and 11 for that of a port. Geneve has room for 16 million
+ * switches and routers. ovn-northd gives out the keys, so only the southbound database knows who has got none.
+ */
+import { isNearLimit, mostOf, withCommas } from '../../model/capacity.ts';
+import { datapathsOfOwner, keyedDatapaths } from '../../model/capacity-indexes.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Finding } from '../../model/verdict.ts';
+import type { World } from '../../store/store.ts';
+import { mostPorts, usesVxlan } from '../subnets/subnets.ts';
+
+/** `OVN_MAX_DP_VXLAN_KEY` in OVN's lib/ovn-util.h. */
+export const mostVxlanDatapaths = 4095;
+
+const useGeneve = 'Use Geneve on all nodes (NetworkConfig spec.encapsulation, NodeNetwork spec.tunnel.encapsulation)';
+
+const limit = `With VXLAN tunnels on any node, OVN can have ${withCommas(mostVxlanDatapaths)} logical switches and routers`;
+
+/** The finding if a switch or router of an owner has no key that VXLAN can carry. */
+export function missingTunnelKey(world: World<Inputs>, owner: string): Finding | undefined {
+  const keys = world.list(datapathsOfOwner, owner).map((uuid) => world.get('DatapathKey', uuid));
+  // ovn-northd keeps the keys that it gave out while the nodes used Geneve.
+  if (keys.some((key) => key !== undefined && key > mostVxlanDatapaths) && world.derive(usesVxlan, ''))
+    return {
+      reason: 'LimitReached',
+      message: `${limit}. This object got one beyond that number while all nodes used Geneve, so its traffic between nodes fails. ${useGeneve}, or create the object again.`,
+    };
+  if (!keys.includes(undefined) || !world.derive(usesVxlan, '')) return undefined;
+  // Only an owner without a key reads the count, which changes with every tenant.
+  const used = world.count(keyedDatapaths, '');
+  if (used >= mostVxlanDatapaths)
+    return {
+      reason: 'LimitReached',
+      message: `${limit}, and none is left for this object. ${useGeneve}. Or delete unused Vpcs, Subnets or Gateways, and create this object again.`,
+    };
+  if (used === 0 || !world.get('Database', 'southbound')?.connected) return undefined;
+  // Usually the key is on its way. But ovn-northd 26.03 does not give a key that becomes free to a switch or router that it has left out before.
+  return {
+    reason: 'NodesPending',
+    message: `Waiting for ovn-northd to give it a tunnel key. If this stays, all ${withCommas(mostVxlanDatapaths)} keys of VXLAN were in use when the object was created, so create it again.`,
+  };
+}
+
+/** The finding if a Vpc has so many nodes on its join network or service link that some get no port. */
+export function missingPortKeys(world: World<Inputs>, nodes: number): Finding | undefined {
+  if (nodes <= mostPorts.VXLAN || !world.derive(usesVxlan, '')) return undefined;
+  return {
+    reason: 'LimitReached',
+    message: `With VXLAN tunnels on any node, ${withCommas(mostPorts.VXLAN)} nodes can be connected to a Vpc, and this Vpc has more. ${useGeneve}.`,
+  };
+}
+
+/** The warnings for the whole cluster. */
+export function tunnelKeyWarnings(world: World<Inputs>): readonly (string | false)[] {
+  if (!world.derive(usesVxlan, '')) return [];
+  const used = [
+    isNearLimit(world.count(datapathsOfOwner, ''), mostVxlanDatapaths) &&
+      `${mostOf(mostVxlanDatapaths)} logical switches and routers that OVN can have with VXLAN are in use. Further Vpcs, Subnets and Gateways will not work.`,
+    isNearLimit(world.all('NodeNetwork').length, mostPorts.VXLAN) &&
+      `${mostOf(mostPorts.VXLAN)} nodes that OVN can connect to a Vpc with VXLAN have joined.`,
+  ];
+  return used.some(Boolean) ? [...used, `${useGeneve}.`] : [];
+}
