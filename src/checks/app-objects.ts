@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { controllerLabels, groupOf, nameOf, placed, podsOf, sourceKind, templateOf } from '../manifests/complete.ts';
-import { type ManifestObject, readManifest } from '../manifests/documents.ts';
+import { itemsOf, type ManifestObject, readManifest } from '../manifests/documents.ts';
 import { decodedClientSide } from '../manifests/server/decode.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { settingsOf } from './settings.ts';
@@ -29,7 +29,12 @@ export function objectsOf(app: IConstruct): readonly AppObject[] {
   const own = app.node
     .findAll()
     .filter(ApiObject.isApiObject)
-    .map((construct) => ({ construct, object: decodedClientSide(construct.toJson() as ManifestObject) }));
+    .flatMap((construct) =>
+      itemsOf(construct.toJson(), []).map(({ item }) => ({
+        construct,
+        object: decodedClientSide(item as ManifestObject),
+      })),
+    );
   const idOf = (object: ManifestObject): string => `${groupOf(object)} ${nameOf(object)}`;
   const existing = new Map([...settingsOf(app).manifests].flatMap(readObjects).map((each) => [idOf(each), each]));
   for (const { object } of own) existing.delete(idOf(object));

@@ -128,7 +128,7 @@ function waysBack(
 }
 
 /** The objects of a list, also of lists in it; else the value itself. Items of a `PodList` need not say that they are pods. */
-function itemsOf(value: unknown, path: Path): readonly { readonly item: unknown; readonly path: Path }[] {
+export function itemsOf(value: unknown, path: Path): readonly { readonly item: unknown; readonly path: Path }[] {
   if (!isFields(value) || typeof value.kind !== 'string' || !value.kind.endsWith('List'))
     return [{ item: value, path }];
   const { apiVersion, kind, items } = value;

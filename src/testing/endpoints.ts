@@ -32,6 +32,8 @@ export function membersOf(model: AppModel, simulation: Simulation, endpoint: End
       `An endpoint is a tier, a workload, 'namespace/name' or an IP address, but got ${shown(endpoint)}.`,
     );
   const address = typeof endpoint === 'string' ? parseAddress(endpoint) : undefined;
+  if (address?.family === 'ipv6' && address.value >> 32n === 0xffffn)
+    throw new Error(`${endpoint} is an IPv4 address in the notation of IPv6. Write it as an IPv4 address.`);
   if (address) return [formatAddress(address)];
   const keys =
     typeof endpoint === 'string' ? podsNamed(model, simulation, endpoint) : podsIn(model, simulation, endpoint);

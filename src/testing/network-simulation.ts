@@ -16,6 +16,7 @@ import { simulateHealthy } from './healthy-cluster.ts';
 import { detourBetween } from './other-paths.ts';
 import { samplesOf, trafficText } from './port-samples.ts';
 import { whyOtherSource } from './source-addresses.ts';
+import { whyFamilyUnknown } from './unknown-networks.ts';
 import { blocked, checkAttachments, Undecidable, undecidable, verdictOn } from './verdicts.ts';
 
 /** The test methods `assertReaches`, `assertBlocked` and `connection` accept these options as their last argument. */
@@ -224,6 +225,8 @@ export class NetworkSimulation {
     if (verdicts.length > 0) return verdicts;
     const anyEnd = (member: Member): End => endIn(member, 'ipv4') ?? endIn(member, 'ipv6')!;
     checkAttachments(this.#simulation, anyEnd(client), anyEnd(server));
+    const doubt = whyFamilyUnknown(this.#model, this.#simulation, anyEnd(client), anyEnd(server));
+    if (doubt) undecidable(doubt);
     const ends = [client, server].map((each) => (typeof each === 'string' ? each : `Subnet ${each.subnet}`));
     return [blocked(`${ends.join(' and ')} do not share ${only ?? 'an address family'}`)];
   }

@@ -22,6 +22,7 @@ import { hasPlatformAccess } from '../topology/platform-access/ranges.ts';
 import { listedServices } from '../topology/services/listed-services.ts';
 import { endpointsOfService } from '../topology/services/services.ts';
 import { knownPod } from './unknown-facts.ts';
+import { possibleClusterServices } from './unknown-networks.ts';
 
 const specOf = ({ objects }: Simulation, key: string): ServiceSpec => objects.get(`Service/${key}`)?.spec ?? {};
 
@@ -109,11 +110,28 @@ function hasWrittenEndpoint(
 }
 
 /** A Service or host port that leads to the server. The server's policies do not settle the question, because they may see the client under another address. */
-export function serviceBetween(simulation: Simulation, from: End, to: End, traffic: Traffic): string | undefined {
+export function serviceBetween(
+  model: AppModel,
+  simulation: Simulation,
+  from: End,
+  to: End,
+  traffic: Traffic,
+): string | undefined {
   const { world } = simulation;
   const listed = from.pod ? listedServices(world, from.pod.vpc).map(keyOf) : [];
   const written = listed.find((key) => hasWrittenEndpoint(simulation, key, to, traffic));
   if (written) return `Service/${written}`;
+  const possible =
+    from.pod && from.pod.vpc !== to.pod?.vpc ? possibleClusterServices(model, simulation, from.pod.vpc) : [];
+  const guessed = possible.find((key) =>
+    to.pod
+      ? world.derive(isAttachedToNodes, to.pod.vpc) &&
+        hasBackend(simulation, key, to.pod) &&
+        hasTargetPort(simulation, key, to.pod, traffic)
+      : isInRanges(privateRanges, to.address) && hasWrittenEndpoint(simulation, key, to, traffic),
+  );
+  if (guessed)
+    return `Service/${guessed}, if a VpcClass or NetworkConfig outside this App lists it in clusterServices,`;
   const { pod } = to;
   if (!pod) return undefined;
   const keys = from.pod ? forwardedServices(simulation, from.pod, pod) : publicServices(simulation, pod.vpc);
@@ -177,10 +195,10 @@ function isRoutedOutside({ world }: Simulation, { egressPaths, subnet }: PlacedP
 }
 
 /** How hosts outside may reach a pod, whatever its policies say. */
-function publicEntry(simulation: Simulation, server: PlacedPod, traffic: Traffic): string | undefined {
+function publicEntry(model: AppModel, simulation: Simulation, server: PlacedPod, traffic: Traffic): string | undefined {
   if (server.floating.length + cloudUseOf(simulation.world, server.key).floating.length > 0)
     return `the floating address of pod ${server.key}`;
-  return serviceBetween(simulation, { address: '' }, { address: '', pod: server }, traffic);
+  return serviceBetween(model, simulation, { address: '' }, { address: '', pod: server }, traffic);
 }
 
 /** A public address of the server, which a client that can leave its Vpc may use like a host outside. */
@@ -195,7 +213,8 @@ export function detourBetween(
   const reachesNodes = world.derive(isAttachedToNodes, client.vpc) && client.vpc !== server.vpc;
   if (!reachesNodes && client.egressPaths.every(({ through }) => through === 'nothing')) return undefined;
   const isRouted = client.vpc !== server.vpc && isRoutedOutside(simulation, server);
-  const entry = publicEntry(simulation, server, traffic) ?? (isRouted ? 'a router outside the cluster' : undefined);
+  const entry =
+    publicEntry(model, simulation, server, traffic) ?? (isRouted ? 'a router outside the cluster' : undefined);
   if (entry === undefined) return undefined;
   // The server sees such a client under an address that belongs to no pod.
   const to = { address: '', pod: knownPod(model, simulation, server) };

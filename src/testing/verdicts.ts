@@ -18,6 +18,7 @@ import { acceptedSubnetsOf } from '../topology/subnets/subnets.ts';
 import { podOfUnknownAddress } from './chosen-addresses.ts';
 import { attachmentBetween, serviceBetween, unfollowedFloatingAddress } from './other-paths.ts';
 import { doubtsBetween } from './unknown-facts.ts';
+import { mayBeAddOn, whyClassDecides, whyMisplaced } from './unknown-networks.ts';
 
 export interface Verdict {
   readonly allowed: boolean;
@@ -43,7 +44,13 @@ export function verdictOn(model: AppModel, simulation: Simulation, from: End, to
   if (!from.pod) checkIsOutside(simulation, to.pod!, from.address);
   const direct = directVerdict(model, simulation, from, to, traffic);
   if (direct.allowed) return direct;
-  const service = serviceBetween(simulation, from, to, traffic);
+  const misplaced =
+    (from.pod && whyMisplaced(model, simulation, from.pod, to)) ??
+    (to.pod && whyMisplaced(model, simulation, to.pod, from));
+  if (misplaced) undecidable(misplaced);
+  if (!from.pod && mayBeAddOn(model, simulation, to.pod!, from.address))
+    undecidable(`${from.address} is inside a range of the default Vpc. Pass the workload instead of its address`);
+  const service = serviceBetween(model, simulation, from, to, traffic);
   if (service)
     undecidable(`${service} may lead to the ${to.pod ? 'pod' : 'host'}, and the simulation does not follow Services`);
   checkAttachments(simulation, from, to);
@@ -83,6 +90,8 @@ function directVerdict(model: AppModel, simulation: Simulation, from: End, to: E
   if (certain.some(({ at }) => at !== 'route')) return blocked(certain[0]!.cause);
   checkOwnRoutes(simulation, from, to);
   checkOwnRoutes(simulation, to, from);
+  const ofClass = from.pod && whyClassDecides(model, simulation, from.pod, to);
+  if (ofClass) undecidable(ofClass);
   const route = certain[0] ? blocked(certain[0].cause) : routeVerdict(simulation, from, to, traffic);
   if (!route.allowed) {
     if (!from.pod || !to.pod) checkFloatingAddresses(model, simulation, (from.pod ?? to.pod)!);
