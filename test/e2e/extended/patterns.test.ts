@@ -13,7 +13,7 @@ import { endpointSlices, service } from '../../support/expect/objects.ts';
 import { type Probe, Prober } from '../../support/packets/prober.ts';
 import { eventually } from '../../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
-import { newChart, synthesize } from '../../support/patterns/apps.ts';
+import { campusObjects, newChart, synthesize } from '../../support/patterns/apps.ts';
 import { randomTopology, servedPorts } from '../../support/patterns/random-topology.ts';
 
 const firstSeed = Number(process.env.SEED ?? 1);
@@ -65,23 +65,7 @@ describe('topologies of the patterns', function () {
     const { netns } = await cluster.bed.external.host({ name: 'router', vlan: 100, addresses: [`${router}/24`] });
     await serveWhoAsks(cluster.bed.manifest, netns, whoAsksPort);
     outside = await startProber(netns);
-    const named = (kind: string, spec: object) => ({ apiVersion, kind, metadata: { name: 'campus' }, spec });
-    await cluster.apply(
-      service('kube-dns', 'kube-system', [{ port: 53, protocol: 'UDP' }]),
-      named('ProviderNetwork', { uplinks: [{ interface: 'eth1' }] }),
-      named('Subnet', {
-        type: 'External',
-        physical: { providerNetwork: 'campus', vlan: 100 },
-        cidrs: ['192.0.2.0/24'],
-        gateways: [router],
-        allowedNamespaces: { from: 'All' },
-      }),
-      named('VpcClass', {
-        ranges: [{ cidr: '10.80.0.0/16', prefixLength: 24 }],
-        limits: { claims: 1, subnets: 4, ipv4Addresses: 1024 },
-        gateway: { external: { subnet: 'campus' } },
-      }),
-    );
+    await cluster.apply(service('kube-dns', 'kube-system', [{ port: 53, protocol: 'UDP' }]), ...campusObjects(router));
   });
 
   after(async () => {

@@ -2,9 +2,31 @@
 import { ApiObject, App, Chart } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { parseAllDocuments } from 'yaml';
+import { apiVersion } from '../../../src/api/index.ts';
 import { ExternalNetwork, Network, type NetworkProps, Peer, Port } from '../../../src/patterns/index.ts';
 
 export const campus = ExternalNetwork.fromName('campus');
+
+/** The network admin's objects for {@link campus}, on VLAN 100 of a test bed, with a VpcClass of that name. */
+export function campusObjects(router: string, moreOfClass: object = {}) {
+  const named = (kind: string, spec: object) => ({ apiVersion, kind, metadata: { name: 'campus' }, spec });
+  return [
+    named('ProviderNetwork', { uplinks: [{ interface: 'eth1' }] }),
+    named('Subnet', {
+      type: 'External',
+      physical: { providerNetwork: 'campus', vlan: 100 },
+      cidrs: ['192.0.2.0/24'],
+      gateways: [router],
+      allowedNamespaces: { from: 'All' },
+    }),
+    named('VpcClass', {
+      ranges: [{ cidr: '10.80.0.0/16', prefixLength: 24 }],
+      limits: { claims: 1, subnets: 4, ipv4Addresses: 1024 },
+      gateway: { external: { subnet: 'campus' } },
+      ...moreOfClass,
+    }),
+  ];
+}
 
 export const newChart = () => new Chart(new App(), 'chart');
 
@@ -37,14 +59,14 @@ export function workload(scope: Construct, id: string, labels: Record<string, st
   });
 }
 
-/** Synthesizes the App of a construct, and returns its objects by `Kind/name` with the warnings that it printed. */
+/** Synthesizes the App of a construct, and returns its objects, in a list and by `Kind/name`, with the warnings that it printed. */
 export function synthesize(scope: Construct) {
   const warnings: string[] = [];
   const original = console.warn;
   console.warn = (line) => warnings.push(line);
   try {
-    const objects = parseAllDocuments(App.of(scope).synthYaml()).map((document) => document.toJS());
-    return { warnings, objects: new Map(objects.map((each) => [`${each.kind}/${each.metadata.name}`, each])) };
+    const all = parseAllDocuments(App.of(scope).synthYaml()).map((document) => document.toJS());
+    return { warnings, all, objects: new Map(all.map((each) => [`${each.kind}/${each.metadata.name}`, each])) };
   } finally {
     console.warn = original;
   }

@@ -17,26 +17,31 @@ const ports = [Port.tcp(80), Port.tcp(81), Port.udp(80), Port.tcpRange(79, 81), 
 /** The first is not for a claim, because the simulation cannot know whether the cluster gives the claim a part of it. */
 const ranges = ['10.70.0.0/16', 'fd00:71::/48', '192.0.2.0/24'];
 
-const plainPod = { apiVersion: 'v1', kind: 'Pod', spec: { containers: [{ name: 'main', image: 'example' }] } };
+export const plainPod = { apiVersion: 'v1', kind: 'Pod', spec: { containers: [{ name: 'main', image: 'example' }] } };
 
-const machineWith = (labels: Record<string, string>) => ({
+export const machineWith = (labels: Record<string, string>) => ({
   apiVersion: 'kubevirt.io/v1',
   kind: 'VirtualMachine',
   spec: { runStrategy: 'Always', template: { metadata: { labels }, spec: { domain: { devices: {} } } } },
 });
 
 /** A machine's pod, under the name that the simulation gives it. */
-const launcherOf = (name: string) => ({
+export const launcherOf = (name: string) => ({
   name: `${name}.virtualmachine`,
   ownerReferences: [
     { apiVersion: 'kubevirt.io/v1', kind: 'VirtualMachineInstance', name, uid: randomUUID(), controller: true },
   ],
 });
 
+/** Returns a function that chooses from lists, in the same way for the same seed. */
+export function picker(seed: number) {
+  const numbers = fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 400 });
+  return <T>(list: readonly T[]): T => list[numbers.pop()! % list.length]!;
+}
+
 /** The first two networks may peer. The third has the range of the first, or is a claim if the seed is odd. */
 export function randomTopology(seed: number, { hasMachines = false } = {}) {
-  const numbers = fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 400 });
-  const pick = <T>(list: readonly T[]): T => list[numbers.pop()! % list.length]!;
+  const pick = picker(seed);
   const chart = newChart();
   // Consecutive seeds take different outside addresses, because released ones are in quarantine.
   let host = 10 + (seed % 10) * 20;
