@@ -3,7 +3,7 @@ import { kinds } from '../../src/api/index.ts';
 import type { ResourceType } from '../../src/kube/index.ts';
 import { sources } from '../../src/model/sources.ts';
 import type { Api } from './cluster/api.ts';
-import { isMachine, machineNotRunning, machineTypes, podOfMachine } from './cluster/machines.ts';
+import { addressesOfMachine, isMachine, machineNotRunning, machineTypes, podOfMachine } from './cluster/machines.ts';
 import { isWorkload, podsOfWorkload, workloadTypes } from './cluster/workloads.ts';
 import { UsageError } from './errors.ts';
 
@@ -35,7 +35,7 @@ export async function objectsBehind(api: Api, id: string): Promise<readonly stri
   if (isMachine(kind)) {
     const pod = await podOfMachine(api, namespace, name);
     if (pod !== undefined) return [`Pod/${namespace}/${pod}`];
-    throw machineNotRunning(namespace, name);
+    throw machineNotRunning(namespace, name, await addressesOfMachine(api, namespace, name));
   }
   if (!isWorkload(kind)) return [id];
   return (await podsOfWorkload(api, kind, namespace, name)).map((pod) => `Pod/${namespace}/${pod}`);

@@ -1,9 +1,10 @@
 /** Virtual machines on the command line. `vm/NAME` stands for the pod in which the guest runs at this moment. */
 import { v1Type } from '../../../src/kube/built-in.ts';
+import { claimedAddresses } from '../../../src/model/indexes.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { guestPodAmong } from '../../../src/topology/addressing/virtual-machines.ts';
 import { UsageError } from '../errors.ts';
-import type { Api } from './api.ts';
+import { type Api, unlessForbidden } from './api.ts';
 
 export const machineTypes = [
   { ...sources.VirtualMachine.type, shortNames: ['vm'] },
@@ -18,5 +19,20 @@ export async function podOfMachine(api: Api, namespace: string, name: string): P
   return guestPodAmong(pods.filter(({ virtualMachine }) => virtualMachine?.name === name))?.meta.name;
 }
 
-export const machineNotRunning = (namespace: string, name: string): UsageError =>
-  new UsageError(`no virtual machine ${namespace}/${name} is running: kubectl -n ${namespace} get virtualmachines`);
+/** The addresses that IP objects keep for a machine, each with its interface. None if the caller may not read them. */
+export async function addressesOfMachine(api: Api, namespace: string, name: string): Promise<readonly string[]> {
+  const ips = (await unlessForbidden(api.listAll<never>(sources.IP.type, { namespace }))) ?? [];
+  return ips
+    .map((ip) => sources.IP.facts(ip))
+    .filter(({ spec: { target } }) => target?.kind === 'VirtualMachine' && target.name === name)
+    .flatMap((ip) =>
+      claimedAddresses(ip).map((address) => `${address} (${ip.spec.floating ? 'floating' : ip.spec.interface})`),
+    );
+}
+
+export function machineNotRunning(namespace: string, name: string, addresses: readonly string[] = []): UsageError {
+  const kept = addresses.length > 0 ? `. It keeps ${addresses.join(', ')}` : '';
+  return new UsageError(
+    `no virtual machine ${namespace}/${name} is running${kept}: kubectl -n ${namespace} get virtualmachines`,
+  );
+}
