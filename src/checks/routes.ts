@@ -53,7 +53,8 @@ export function obstaclesBetween(simulation: Simulation, from: End, to: End, tra
   const flowEnd = ({ address, pod }: End, name: string): FlowEnd => ({ kind: pod ? 'Pod' : 'Address', address, name });
   const ends = { from: flowEnd(from, 'client'), to: flowEnd(to, 'server') };
   const flow: Flow = { ...ends, ...traffic, time: '', verdict: 'Allowed', decidedBy: [] };
-  const obstacles = new Obstacles(simulation).of(flow, [from.pod?.key, to.pod?.key]);
+  // A route that drops only the replies still lets datagrams arrive, so the callers judge a Vpc's own routes themselves.
+  const obstacles = new Obstacles(simulation).of(flow, [from.pod?.key, to.pod?.key]).filter(({ at }) => at !== 'drop');
   if (!from.pod || !to.pod || from.pod.vpc === to.pod.vpc) return obstacles;
   if (isRoutedForPlatform(simulation.world, from.pod.vpc, to.pod.vpc, to.address)) return obstacles;
   if (reachesPeer(simulation.world, to.pod.vpc, from.pod.vpc, from.address)) return obstacles;

@@ -109,7 +109,7 @@ export function podNetwork(world: World<Inputs>, key: string, name: string = mai
     ...(missingFamily && { missingFamily }),
     ...reachedRanges(world, subnet, addresses),
     ...(hybrid ? { hybrid } : {}),
-    egress: egressPaths.map(pathText).join(', else '),
+    egress: egressPaths.map((path) => pathText(world, path)).join(', else '),
     egressPaths,
     policies: policiesOf(world, key, isMain ? undefined : ip),
     clusterPolicies: {
@@ -174,15 +174,28 @@ function floatingOf(world: World<Inputs>, pod: Inputs['Pod'], interfaces: readon
     });
 }
 
-/** `Gateway edge by Egress finance to 203.0.113.0/24`. */
-function pathText({ droppedFamily, by, through, gateways, destinations, waiting, service }: EgressPath): string {
+/** The source addresses that hosts outside see on a path through Gateways. */
+function sourceText(world: World<Inputs>, { by, gateways, service, snatExceptions }: EgressPath): string {
+  if (service !== undefined) return ` with the address of Service ${service}`;
+  const specs = gateways.flatMap(({ name }) => world.get('Gateway', name)?.spec ?? []);
+  if (specs.length > 0 && specs.every(({ external }) => external.nodeAddress)) return " with its node's address";
+  const sources = gateways.flatMap((each) => each.sources);
+  const exceptions = snatExceptions ? ` (without SNAT to ${snatExceptions.join(', ')})` : '';
+  if (sources.length > 0) return ` with the source address ${sources.join(' or ')}${exceptions}`;
+  const spec = by.kind === 'Subnet' ? world.get('Subnet', by.name)?.spec.egress : world.get('Egress', by.name)?.spec;
+  return by.kind !== 'IP' && spec?.snat === 'Disabled' ? ' without SNAT' : '';
+}
+
+/** `Gateway edge by Egress finance to 203.0.113.0/24 with the source address 192.0.2.101`. */
+function pathText(world: World<Inputs>, path: EgressPath): string {
+  const { droppedFamily, by, through, gateways, destinations, waiting, service } = path;
   const to = destinations ? ` to ${destinations.join(', ')}` : '';
   if (through !== 'gateways')
     return { node: 'Distributed', nothing: 'None', physical: 'the router of its physical network' }[through] + to;
   const cause = { Subnet: '', Egress: ` by Egress ${by.name}`, IP: ` by floating address ${by.name}`.trimEnd() }[
     by.kind
   ];
-  const source = service === undefined ? '' : ` with the address of Service ${service}`;
+  const source = sourceText(world, path);
   const dropped = service !== undefined && !gateways.some(({ carries }) => carries) ? ' (dropped now)' : '';
   const lack = droppedFamily ? ` (${familyName(droppedFamily)} is dropped)` : '';
   const state = waiting ? ` once a Gateway ${service === undefined ? 'is ready' : 'serves it'}` : dropped;

@@ -47,6 +47,7 @@ import { isEstablished } from '../topology/addressing/winner.ts';
 import { implications } from '../topology/policies/implications.ts';
 import { subnetNetwork } from '../topology/subnets/subnets.ts';
 import { needsRouterIp, routerIp } from '../topology/uplinks/physical-subnets.ts';
+import { mayHaveNode } from './node-reports.ts';
 import { claimWrites } from './vpc-claims.ts';
 
 /** A row as it would stand in the database. */
@@ -76,7 +77,17 @@ const mostRounds = 12;
  * @param before the outcome without a change: an object that becomes invalid keeps the rows that it has there
  */
 export function simulate(manifests: readonly ManifestObject[], before?: Simulation, tick?: Tick): Simulation {
+  return atRest(new Run(manifests, before, tick));
+}
+
+/** Like {@link simulate}, but a Gateway works if only the agents' reports are missing to know that. */
+export function predict(manifests: readonly ManifestObject[], before?: Simulation, tick?: Tick): Simulation {
   const run = new Run(manifests, before, tick);
+  run.assumeGateways();
+  return atRest(run);
+}
+
+function atRest(run: Run): Simulation {
   for (let round = 0; round < mostRounds; round++) if (!run.round()) break;
   return run.result();
 }
@@ -130,6 +141,13 @@ class Run implements Simulation {
   /** Takes from each Gateway's status whether it is ready, as a controller does until it has read the southbound database. */
   trustStatus(): void {
     this.#store.put('Database', 'southbound', { connected: false, schema: '' });
+  }
+
+  assumeGateways(): void {
+    // VpcClaims have Gateways too.
+    this.#expandClaims();
+    for (const name of this.world.all('Gateway'))
+      if (mayHaveNode(this, name)) this.#store.put('AssumedGateway', name, true);
   }
 
   /** One pass of allocation, translation and reports. Returns whether anything changed. */

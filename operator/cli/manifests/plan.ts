@@ -15,7 +15,7 @@ import {
   type RowChange,
   sectionsOf,
 } from '../../../src/preview/plan/plan.ts';
-import { some } from '../../../src/preview/words.ts';
+import { counted, some } from '../../../src/preview/words.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';
@@ -214,5 +214,5 @@ function rowLines(rows: readonly RowChange[]): readonly string[] {
 
 function totals(rows: readonly RowChange[]): string {
   const sum = (action: 'create' | 'change' | 'delete') => rows.reduce((total, row) => total + row[action], 0);
-  return `Creates ${sum('create')} rows, changes ${sum('change')}, deletes ${sum('delete')}.`;
+  return `Creates ${counted(sum('create'), 'row')}, changes ${sum('change')}, deletes ${sum('delete')}.`;
 }

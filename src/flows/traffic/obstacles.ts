@@ -1,10 +1,11 @@
-/** What would stop an observed connection in one world: policies, a private Subnet, a missing route, Service or receiver. */
+/** What would stop an observed connection in one world: policies, a private Subnet, a route that drops, a missing route, Service or receiver. */
 
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Flow, FlowEnd } from '../../model/flows/flow.ts';
 import { ipsByTarget, podsOfNamespace, targetKey } from '../../model/indexes.ts';
 import { workloadOrSeries } from '../../model/kubernetes/workload.ts';
-import { type Address, familyOf, formatAddress } from '../../net/address.ts';
+import { type Address, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
+import { ownRoutesOf, routeFor } from '../../preview/own-routes.ts';
 import { platformRefusal } from '../../preview/platform-access.ts';
 import { type Party, type PolicyVerdict, policyVerdict } from '../../preview/policy-verdict.ts';
 import { closedBySubnet, isSubnetDefault } from '../../preview/words.ts';
@@ -25,7 +26,7 @@ import { type Known, lastingLabels } from './workloads.ts';
 
 /** One thing in the way. */
 export interface Obstacle {
-  readonly at: 'egress' | 'ingress' | 'subnet' | 'route' | 'service' | 'receiver';
+  readonly at: 'egress' | 'ingress' | 'subnet' | 'route' | 'drop' | 'service' | 'receiver';
   /** Continues "cut because". */
   readonly cause: string;
   /** The flows lack what it takes to be sure. */
@@ -130,6 +131,7 @@ export class Obstacles {
     return [
       ...sending,
       ...this.#onTheWay(flow, from, to),
+      ...this.#dropped(flow, from, to),
       ...receiving.map((each) => (mayBeOwnNode ? { ...each, isUnsure: true } : each)),
     ];
   }
@@ -154,6 +156,20 @@ export class Obstacles {
     return isPortOpen(openPortsOf(world, to.subnet, from.address), flow)
       ? []
       : [{ at: 'subnet', cause: `Subnet ${to.subnet} is private` }];
+  }
+
+  /** The routes of Vpcs are stateless, so one that drops the replies cuts a connection too. */
+  #dropped({ protocol, port }: Flow, from: Placed, to: Placed): readonly Obstacle[] {
+    const directions = [
+      { sender: from, receiver: to, packet: { protocol, port }, what: 'it' },
+      { sender: to, receiver: from, packet: { protocol }, what: 'the replies' },
+    ];
+    return directions.flatMap(({ sender: { place }, receiver, packet, what }): readonly Obstacle[] => {
+      const address = receiver.place?.address ?? parseAddress(receiver.address ?? '');
+      const route =
+        place && address && routeFor(ownRoutesOf(this.#known.world, place.subnet, place.address), address, packet);
+      return route?.action === 'Drop' ? [{ at: 'drop', cause: `${route.title} drops ${what}` }] : [];
+    });
   }
 
   #party(end: FlowEnd, key: string | undefined): Placed {

@@ -186,7 +186,8 @@ function runs({ spec = {}, status = {} }: VirtualMachineObject): boolean {
   return runStrategy !== undefined && runStrategy !== 'Halted' && status.created === true && !isStopped;
 }
 
-function mainMacOf({ spec }: VirtualMachineObject): string | undefined {
+/** The MAC with which a guest sends through eth0 of its pod, if the template names one. */
+export function mainMacOf({ spec }: Pick<VirtualMachineObject, 'spec'>): string | undefined {
   const { domain, networks = [] } = spec?.template?.spec ?? {};
   const main = networks.find(({ pod, multus }) => pod ?? multus?.default);
   const found = domain?.devices?.interfaces?.find(({ name }) => name === main?.name);

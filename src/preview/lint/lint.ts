@@ -10,12 +10,13 @@ import type { Role } from '../../model/role.ts';
 import { equal } from '../../store/equal.ts';
 import type { World } from '../../store/store.ts';
 import { assumedServices, withServiceAddresses } from '../assumed-services.ts';
-import { type Simulation, simulate } from '../simulation.ts';
+import { predict, type Simulation } from '../simulation.ts';
 import { surroundings } from '../surroundings.ts';
 import { policyFindings } from './cluster-policy-findings.ts';
 import { conditionFindings, firstCauses } from './condition-findings.ts';
 import { defaultSubnetLabelFindings } from './default-subnet-label.ts';
 import { fieldFindings, type LintFinding } from './field-findings.ts';
+import { instanceFindings } from './instance-findings.ts';
 import { nearMisses } from './near-misses.ts';
 import { policySlips } from './policy-slips.ts';
 import { roleFindings } from './role-findings.ts';
@@ -100,7 +101,7 @@ function conflicts(
 ): Examination {
   const present = documents.map(({ object }) => object);
   const around = [...surroundings(present, role), ...assumedServices(present)];
-  const simulation = simulate(withServiceAddresses([...present, ...around]), undefined, tick);
+  const simulation = predict(withServiceAddresses([...present, ...around]), undefined, tick);
   const step = paced(tick);
   const eachDocument = <T>(check: (document: ManifestDocument) => readonly T[]): readonly T[] =>
     documents.flatMap((document) => {
@@ -117,6 +118,7 @@ function conflicts(
       ...defaultSubnetLabelFindings(simulation.world, object),
       ...wrongHostFindings(simulation.world, object),
       ...policySlips(simulation.world, object),
+      ...instanceFindings(simulation.world, object),
       ...sizeFindings(simulation.world, object),
     ].map(({ field, ...finding }) => ({
       severity: 'warning' as const,

@@ -1,6 +1,6 @@
 /** Mistakes that no condition tells: a Subnet or a pool that serves no pods, a Gateway without nodes, and workloads whose pods get no address. */
 import type { LabelSelector, Subnet } from '../../api/index.ts';
-import { anyNode, complete, idOf, podsOf, sourceKind } from '../../manifests/complete.ts';
+import { complete, idOf, podsOf, sourceKind } from '../../manifests/complete.ts';
 import type { ManifestObject } from '../../manifests/documents.ts';
 import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs } from '../../model/facts.ts';
@@ -9,9 +9,10 @@ import type { World } from '../../store/store.ts';
 import { capacity } from '../../topology/subnets/subnet-ranges.ts';
 import { servedNamespaces } from '../../topology/subnets/subnet-selection.ts';
 import { subnetNetwork } from '../../topology/subnets/subnets.ts';
+import { givenNodes, selectsNoNode } from '../node-reports.ts';
 import type { Simulation } from '../simulation.ts';
 import { misspeltLabel } from './near-misses.ts';
-import { shadowedRoutes } from './shadowed-rules.ts';
+import { shadowedEgress, shadowedRoutes } from './shadowed-rules.ts';
 
 /** One mistake, at a field of the object. */
 export interface ServingFinding {
@@ -24,20 +25,13 @@ export interface ServingFinding {
 export function servingFindings(simulation: Simulation, object: ManifestObject): readonly ServingFinding[] {
   const kind = sourceKind(object);
   if (kind === 'Gateway') return withoutNode(simulation, object);
+  if (kind === 'Egress')
+    return shadowedEgress(simulation.world, object.metadata.name).map((each) => ({ code: 'Shadowed', ...each }));
   if (kind === 'Vpc')
     return shadowedRoutes(simulation.world, object.metadata.name).map((each) => ({ code: 'Shadowed', ...each }));
   return kind === 'Subnet'
     ? [...servesNobody(simulation, object), ...withoutRoom(simulation, object), ...uselessPools(simulation, object)]
     : withoutAddress(simulation, object);
-}
-
-const givenNodes = (world: World<Inputs>): readonly string[] => world.all('Node').filter((node) => node !== anyNode);
-
-/** Whether the files have nodes, and a Gateway's selector matches none of them. */
-export function selectsNoNode(world: World<Inputs>, gateway: string): boolean {
-  const selector = world.get('Gateway', gateway)?.spec.placement.nodeSelector;
-  const nodes = givenNodes(world);
-  return !!selector && nodes.length > 0 && !nodes.some((node) => selects(selector, world.get('Node', node)!.labels));
 }
 
 function withoutNode({ world }: Simulation, { metadata: { name } }: ManifestObject): readonly ServingFinding[] {

@@ -1,4 +1,4 @@
-/** Rules of ClusterNetworkPolicies, and policy routes of Vpcs, that never apply, because an earlier one decides about all their traffic in another way. */
+/** Rules of ClusterNetworkPolicies, policy routes of Vpcs, and Egresses that never apply, because an earlier one decides about all their traffic in another way. */
 
 import type { LabelSelector, VpcSpec } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
@@ -12,6 +12,8 @@ import type {
 import { contains, parseCidr } from '../../net/cidr.ts';
 import { isIPv6Text } from '../../net/text.ts';
 import type { World } from '../../store/store.ts';
+import { resolvedEgress } from '../../topology/egress/egress-gateways.ts';
+import { egressesOfVpc, podsOfEgress } from '../../topology/egress/selected-pods.ts';
 
 /** A rule that has no effect, and the one that comes first. */
 export interface ShadowedRule {
@@ -57,6 +59,24 @@ export function shadowedRoutes(world: World<Inputs>, vpc: string): readonly Shad
     const message = `has no effect: policy route ${first.name} has a smaller priority and matches all its packets. Give this one a smaller priority, or remove it.`;
     return [{ field: `spec.policyRoutes[${index}]`, message }];
   });
+}
+
+/** An Egress whose pods and destinations an earlier one takes. If the files have any of its pods, its condition tells instead. */
+export function shadowedEgress(world: World<Inputs>, name: string): readonly ShadowedRule[] {
+  const vpc = world.derive(resolvedEgress, name)?.vpc;
+  if (vpc === undefined || world.derive(podsOfEgress, name).selected > 0) return [];
+  const specOf = (each: string) => ({ podSelector: {}, ...world.get('Egress', each)!.spec });
+  const own = specOf(name);
+  const order = world.derive(egressesOfVpc, vpc).map((each) => each.name);
+  const first = order.slice(0, order.indexOf(name)).find((each) => {
+    const other = specOf(each);
+    const needed = own.destinations ?? ['0.0.0.0/0', '::/0'];
+    const covers = (text: string) => other.destinations?.some((range) => coversNetwork(range, text)) ?? true;
+    return coversPods(other, own) && needed.every(covers);
+  });
+  if (first === undefined) return [];
+  const message = `has no effect: Egress ${first} applies first to all its pods and destinations. Give this one a smaller priority, or narrow the selectors of the other.`;
+  return [{ field: 'spec.priority', message }];
 }
 
 type PolicyRoute = NonNullable<VpcSpec['policyRoutes']>[number];

@@ -13,7 +13,7 @@ import { gatewayNeeds } from '../../topology/gateways/gateways.ts';
 import { candidates } from '../../topology/subnets/subnet-selection.ts';
 import { slicesOf, withSlices } from '../endpoint-slices.ts';
 import { outerAddresses } from '../outer-addresses.ts';
-import { type Simulation, simulate } from '../simulation.ts';
+import { predict, type Simulation } from '../simulation.ts';
 import { Rollouts } from './rollouts.ts';
 
 export type Action = 'create' | 'change' | 'delete';
@@ -62,13 +62,13 @@ export function compare(
   const deleted = [...cluster.actions].flatMap(([id, action]) => (action === 'delete' && objects.has(id) ? id : []));
   if (deleted.length > 0) withdraw(objects, deleted, before, tick);
   releaseAddresses(objects);
-  let after = simulate([...objects.values()], before, tick);
-  if (movePods(objects, cluster.replaced, before, after)) after = simulate([...objects.values()], before, tick);
+  let after = predict([...objects.values()], before, tick);
+  if (movePods(objects, cluster.replaced, before, after)) after = predict([...objects.values()], before, tick);
   const served = withSlices(after.objects, slicesOf(before), slicesOf(after));
   const { actions, refused, notes } = cluster;
   return {
     before,
-    after: settled(served ? simulate(served, before, tick) : after, before, tick),
+    after: settled(served ? predict(served, before, tick) : after, before, tick),
     actions,
     refused,
     notes,
@@ -93,7 +93,7 @@ function settled(first: Simulation, before: Simulation | undefined, tick: Tick |
   for (let step = 0; step < mostSteps; step++) {
     const changed = outerAddresses(simulation).map((object) => [idOf(object), object] as const);
     if (changed.length === 0) break;
-    simulation = simulate([...new Map([...simulation.objects, ...changed]).values()], before, tick);
+    simulation = predict([...new Map([...simulation.objects, ...changed]).values()], before, tick);
   }
   return simulation;
 }
@@ -125,12 +125,12 @@ class Cluster {
     const whole = known.map((object) =>
       object.kind === 'Service' && isWritten(object) ? this.#services.allocated(complete(object)) : object,
     );
-    const first = simulate(whole, undefined, options.tick);
+    const first = predict(whole, undefined, options.tick);
     const planned = [...slicesOf(first)].filter(
       ([id, slices]) => slices.length > 0 && isPlanned(first.objects.get(id)!),
     );
     const served = withSlices(first.objects, new Map(), new Map(planned));
-    this.before = settled(served ? simulate(served, undefined, options.tick) : first, undefined, options.tick);
+    this.before = settled(served ? predict(served, undefined, options.tick) : first, undefined, options.tick);
     const workloads = known.filter((each) => !isSource(each)).map(complete);
     this.objects = new Map([...this.before.objects, ...workloads.map((each) => [idOf(each), each] as const)]);
     this.#rollouts = new Rollouts(this.objects);
@@ -221,7 +221,7 @@ function withdraw(objects: Map<string, StoredObject>, ids: readonly string[], be
   releaseAddresses(objects);
   // An object may be in use only by others that go.
   for (let left = ids.filter((id) => objects.has(id)); left.length > 0; ) {
-    const marked = simulate([...objects.values()], before, tick);
+    const marked = predict([...objects.values()], before, tick);
     const free = left.filter((id) => ready(marked, id)?.reason !== 'InUse');
     const gone = [...free, ...unneededIps(marked)].filter((id) => objects.delete(id));
     left = gone.length === 0 ? [] : left.filter((id) => objects.has(id));

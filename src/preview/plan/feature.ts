@@ -48,6 +48,8 @@ export interface Section {
 export interface PlanFeature<Fields = object> {
   /** The effects on a pod that has a network before and after. `pod` is `namespace/name`. */
   networkEffects?(was: PodNetwork, is: PodNetwork, change: Change, pod: string): Iterable<Effect>;
+  /** What a new pod gets besides its address. */
+  firstEffects?(is: PodNetwork): Iterable<Effect>;
   /** The effects on a pod that exists before and after, with or without a network. */
   podEffects?(change: Change, pod: string): Iterable<Effect>;
   /** Where a result is not what its manifest suggests. */

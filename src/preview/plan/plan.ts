@@ -7,6 +7,7 @@ import { hasFeature } from '../../model/role.ts';
 import type { Uuid } from '../../ovsdb/index.ts';
 import { equal } from '../../store/equal.ts';
 import { awaitedNetwork, candidates } from '../../topology/subnets/subnet-selection.ts';
+import { dependsOnUnknownNodes } from '../node-reports.ts';
 import { interfaceNetworks, podNetwork } from '../pod-network.ts';
 import type { SimulatedRow, Simulation } from '../simulation.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
@@ -14,7 +15,6 @@ import { type Change, type Effect, expose, gain, lose, onInterface, type Section
 import { type FeatureFields, planFeatures } from './features/index.ts';
 import { hidesSubnets } from './hidden-subnets.ts';
 import { firstInterfaces } from './interface-changes.ts';
-import { dependsOnUnknownNodes } from './node-reports.ts';
 
 export { type Action, compare, type PlanOptions };
 
@@ -182,7 +182,10 @@ function firstEffects(after: Simulation, key: string): readonly Effect[] {
   const obstacles = withoutAddress(after, key);
   const network = podNetwork(after.world, key);
   if (obstacles.length > 0 || !network) return obstacles;
-  return [gain(`get an address in Subnet ${network.subnet} of Vpc ${network.vpc}`)];
+  return [
+    gain(`get an address in Subnet ${network.subnet} of Vpc ${network.vpc}`),
+    ...planFeatures.flatMap((feature) => [...(feature.firstEffects?.(network) ?? [])]),
+  ];
 }
 
 /** What keeps a new pod from starting. */

@@ -208,7 +208,10 @@ export const gatewayActivity: Derivation<Inputs, GatewayActivity> = {
     const { chosen, linkless } = world.derive(gatewayPlacement, name);
     const southbound = world.get('Database', 'southbound');
     // No southbound database is configured: assume the node where the Gateway should be.
-    if (!southbound) return { node: undefined, ready: chosen.length > 0, linkless: undefined };
+    if (!southbound) {
+      const ready = chosen.length > 0 || world.get('AssumedGateway', name) !== undefined;
+      return { node: undefined, ready, linkless: undefined };
+    }
     if (southbound.schema === '') {
       const { wasOn: node, wasReady: ready = false } = world.get('Gateway', name) ?? {};
       return { node, ready, linkless: undefined };

@@ -41,6 +41,21 @@ describe('a plan with observed connections', () => {
     assert.deepEqual(changes([], [dbOnly], flows), changes(shop, [dbOnly], flows));
   });
 
+  it('names those whose packets or replies a route drops', () => {
+    const drop = (route: string) => [
+      own(
+        'Vpc',
+        'name: default',
+        `nodeAttachment: {}, policyRoutes: [{name: wall, priority: 1, action: Drop, ${route}}]`,
+      ),
+    ];
+    const flows = [flow(api, outside('203.0.113.7'), 443), flow(outside('198.51.100.7'), web, 80)];
+    const causes = (route: string) => changes(shop, drop(route), flows).map((line) => line.replace(/.*: /, ''));
+    assert.deepEqual(causes('ports: [{protocol: TCP, port: 443}]'), ['policy route wall of Vpc default drops it']);
+    assert.deepEqual(causes('destinations: [198.51.100.0/24]'), ['policy route wall of Vpc default drops the replies']);
+    assert.deepEqual(causes('ports: [{protocol: TCP, port: 80}]'), []);
+  });
+
   it("needs only a tenant's own pods and policies", () => {
     const stored = objects(deployment('db'), deployment('api'))
       .flatMap(podsOf)

@@ -58,7 +58,10 @@ describe("a pod's egress path", () => {
   it('is that of an Egress for its destinations, and only for the pods that it selects', () => {
     const history = start().apply(finance('edge'));
     assert.deepEqual(translations(history, 'Egress/finance'), ['192.0.2.101']);
-    assert.equal(leavesBy(history), 'Gateway edge by Egress finance to 203.0.113.0/24, else Distributed');
+    assert.equal(
+      leavesBy(history),
+      'Gateway edge by Egress finance to 203.0.113.0/24 with the source address 192.0.2.101, else Distributed',
+    );
     assert.deepEqual(onPage(history), ['Egress gateways edge 192.0.2.101', 'Subnet node']);
     assert.deepEqual(onPage(history, 'b'), ['Subnet node']);
   });
@@ -67,7 +70,10 @@ describe("a pod's egress path", () => {
     const history = start().apply(finance('edge'), floating('192.0.2.60'));
     const addresses = translations(history, 'IP/t/public');
     assert.equal(addresses.length, 2);
-    assert.equal(leavesBy(history), 'Gateway edge by floating address t/public');
+    assert.equal(
+      leavesBy(history),
+      `Gateway edge by floating address t/public with the source address ${addresses.join(' or ')}`,
+    );
     assert.deepEqual(onPage(history), [`IP gateways edge ${addresses.join(' ')}`]);
   });
 
@@ -76,7 +82,10 @@ describe("a pod's egress path", () => {
       'Subnet campus {type: External, physical: {providerNetwork: physnet}, cidrs: [192.0.2.0/24], gateways: [192.0.2.1], allowedNamespaces: {from: All}}';
     const others = campus.filter((line) => !line.startsWith('Subnet campus'));
     const history = History.of(...others, ipv4, gateway('edge', 100), 'Pod t/a {nodeName: n1}', floating('192.0.2.60'));
-    assert.equal(leavesBy(history), 'Gateway edge by floating address t/public to 0.0.0.0/0, else Distributed');
+    assert.equal(
+      leavesBy(history),
+      'Gateway edge by floating address t/public to 0.0.0.0/0 with the source address 192.0.2.60, else Distributed',
+    );
   });
 
   it('stays while a new Egress waits for its Gateway', () => {
@@ -84,14 +93,14 @@ describe("a pod's egress path", () => {
     assert.deepEqual(history.rows('Egress/finance', 'Logical_Router_Policy'), []);
     assert.match(
       leavesBy(history) ?? '',
-      /by Egress finance to 203\.0\.113\.0\/24 once a Gateway is ready, else Distributed$/,
+      /by Egress finance to 203\.0\.113\.0\/24 with the source address 192\.0\.2\.111 once a Gateway is ready, else Distributed$/,
     );
   });
 
   it('stays with the previous Gateway until the new one is ready', () => {
     const history = start().apply(centralized('edge')).apply(centralized('down'));
     assert.match(history.says('Subnet/default'), /still leaves through edge/);
-    assert.equal(leavesBy(history), 'Gateway edge');
+    assert.equal(leavesBy(history), 'Gateway edge with the source address 192.0.2.100 or fd02::3');
     assert.match(onPage(history).join(), /^Subnet gateways edge 192\.0\.2\.100/);
   });
 

@@ -4,6 +4,8 @@ import type { PodNetwork } from '../../pod-network.ts';
 import { gain, lose, type PlanFeature, without } from '../feature.ts';
 
 export const egressPlan: PlanFeature = {
+  firstEffects: ({ egress, egressPaths }) =>
+    egressPaths.some(({ through }) => through === 'gateways') ? [gain(egressEffect('None', egress))] : [],
   *networkEffects(was, is) {
     const [lost] = without(unusableServices(is), unusableServices(was));
     if (lost !== undefined)

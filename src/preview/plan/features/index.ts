@@ -16,14 +16,18 @@ import { enforcementPlan, rulesPlan, selectionPlan } from './policies.ts';
 import { privateCloudPlan } from './private-cloud.ts';
 import { protectionsPlan } from './protections.ts';
 import { qosPlan } from './qos.ts';
+import { routesPlan } from './routes.ts';
 import { selfServicePlan } from './self-service.ts';
+import { serviceAccessPlan } from './service-access.ts';
 import { servicesPlan } from './services.ts';
 import { teamPlan } from './team.ts';
 import { throughNodesPlan } from './through-nodes.ts';
 import { unknownNodesPlan } from './unknown-nodes.ts';
+import { uplinksPlan } from './uplinks.ts';
 
 const features = [
   addressingPlan,
+  routesPlan,
   egressPlan,
   selectionPlan,
   hybridPlan,
@@ -44,6 +48,8 @@ const features = [
   bgpPlan,
   besidePlan,
   teamPlan,
+  serviceAccessPlan,
+  uplinksPlan,
   protectionsPlan,
 ] as const;
 

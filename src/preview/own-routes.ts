@@ -1,0 +1,122 @@
+/** Which of a Vpc's `staticRoutes` and `policyRoutes` takes a pod's packet. */
+import type { PortRange } from '../api/index.ts';
+import { isPhysical } from '../model/addressing/physical.ts';
+import type { Inputs } from '../model/facts.ts';
+import { type Address, familyOf } from '../net/address.ts';
+import { type Cidr, contains, everything, parseCidr, parseCidrs } from '../net/cidr.ts';
+import type { World } from '../store/store.ts';
+import { isPortOpen } from '../topology/policies/subnet-isolation.ts';
+import { subnetNetwork } from '../topology/subnets/subnets.ts';
+import { destinationsFrom } from './routed-ranges.ts';
+
+/** A route that matches the source address of a pod. */
+export interface OwnRoute {
+  /** `policy route no-db of Vpc shop`. */
+  readonly title: string;
+  readonly action: 'Allow' | 'Drop' | 'Reroute';
+  readonly nextHops: readonly string[];
+  readonly destinations: readonly Cidr[];
+  /** Absent: every protocol and port. */
+  readonly ports?: readonly PortRange[] | undefined;
+  /** The route leaves out the ranges that the router reaches by another route with at least this prefix length. */
+  readonly yieldsFrom: number;
+}
+
+/** What decides about the packets from one address. */
+export interface OwnRoutes {
+  /** The smallest priority first. */
+  readonly policies: readonly OwnRoute[];
+  /** The longest prefix first. */
+  readonly statics: readonly OwnRoute[];
+  /** The range of the sender's Subnet. Its packets do not pass the router. */
+  readonly local: readonly Cidr[];
+  readonly routed: readonly Cidr[];
+}
+
+export interface Packet {
+  readonly protocol: string;
+  readonly port?: number | undefined;
+}
+
+/** The routes that match one address of a pod in a Subnet; `undefined` if there is none. */
+export function ownRoutesOf(world: World<Inputs>, subnet: string, source: Address): OwnRoutes | undefined {
+  const network = world.derive(subnetNetwork, subnet);
+  const vpc = network?.vpc;
+  if (!network || vpc === undefined || isPhysical(world.get('Subnet', subnet))) return undefined;
+  const { policyRoutes = [], staticRoutes = [] } = world.get('Vpc', vpc)?.spec ?? {};
+  const rangesOf = (texts: readonly string[] | undefined): readonly Cidr[] =>
+    texts?.length ? parseCidrs(texts).filter(({ family }) => family === source.family) : [everything(source.family)];
+  const hopsOf = (hops: readonly string[] = []) => hops.filter((hop) => familyOf(hop) === source.family);
+  const isFor = (texts: readonly string[] | undefined): boolean =>
+    rangesOf(texts).some((range) => contains(range, source));
+  const isUsable = ({ action, nextHops, destinations }: OwnRoute): boolean =>
+    destinations.length > 0 && (action !== 'Reroute' || nextHops.length > 0);
+  const policies = policyRoutes
+    .filter(({ sources }) => isFor(sources))
+    .toSorted((a, b) => a.priority - b.priority)
+    .map(
+      ({ name, action, nextHops, destinations, ports }): OwnRoute => ({
+        title: `policy route ${name} of Vpc ${vpc}`,
+        action,
+        nextHops: hopsOf(nextHops),
+        destinations: rangesOf(destinations),
+        ports: ports?.length ? ports : undefined,
+        yieldsFrom: action === 'Reroute' && !destinations?.length ? 1 : Infinity,
+      }),
+    )
+    .filter(isUsable);
+  const statics = staticRoutes
+    .filter((route) => route.source === undefined || isFor([route.source]))
+    .map(
+      ({ name, blackhole, nextHops, destination, source: from }): OwnRoute => ({
+        title: `static route ${name} of Vpc ${vpc}`,
+        action: blackhole ? 'Drop' : 'Reroute',
+        nextHops: hopsOf(nextHops),
+        destinations: rangesOf(destination === undefined ? undefined : [destination]),
+        // Of two routes with the same length, OVN prefers the one by destination.
+        yieldsFrom: (parseCidr(destination ?? from ?? '')?.prefix ?? 0) + (destination === undefined ? 0 : 0.5),
+      }),
+    )
+    .filter(isUsable)
+    .sort((a, b) => b.yieldsFrom - a.yieldsFrom);
+  if (policies.length + statics.length === 0) return undefined;
+  const routed = world.derive(destinationsFrom, subnet).map(({ range }) => range);
+  return { policies, statics, local: network.families.map(({ cidr }) => cidr), routed };
+}
+
+/** The route that drops or redirects a packet, or the one with `Allow` that exempts it; `undefined` if none matches. */
+export function routeFor(routes: OwnRoutes | undefined, to: Address, packet: Packet): OwnRoute | undefined {
+  if (!routes || routes.local.some((range) => contains(range, to))) return undefined;
+  const matches = ({ destinations, ports, yieldsFrom }: OwnRoute): boolean =>
+    destinations.some((range) => contains(range, to)) &&
+    isPortOpen(ports ?? 'all', packet) &&
+    !routes.routed.some((range) => range.prefix >= yieldsFrom && contains(range, to));
+  const [policy, route] = [routes.policies.find(matches), routes.statics.find(matches)];
+  // OVN looks up the static route first, so no policy route sees what a blackhole drops.
+  return route?.action === 'Drop' || !policy || policy.action === 'Allow' ? (route ?? policy) : policy;
+}
+
+/** One packet for each answer that some sets of routes can give about a range. */
+export function* samplesIn(
+  range: Cidr,
+  sets: readonly (OwnRoutes | undefined)[],
+): Iterable<readonly [to: Address, packet: Packet]> {
+  const routes = sets.flatMap((set) => (set ? [...set.policies, ...set.statics] : []));
+  const others = sets.flatMap((set) => (set ? [...set.local, ...set.routed] : []));
+  const edges = [...routes.flatMap(({ destinations }) => destinations), ...others]
+    .filter(({ family }) => family === range.family)
+    .flatMap(({ first, last }) => [first, last + 1n]);
+  for (const value of new Set([range.first, ...edges])) {
+    const to = { family: range.family, value };
+    if (!contains(range, to)) continue;
+    yield [to, { protocol: 'ICMP' }];
+    for (const { destinations, ports = [] } of routes)
+      for (const { protocol, port = 1, endPort = port } of destinations.some((each) => contains(each, to)) ? ports : [])
+        for (const number of [port, endPort + 1]) yield [to, { protocol, port: number }];
+  }
+}
+
+/** Whether routes drop every packet to a range. */
+export const dropsAll = (routes: OwnRoutes | undefined, range: Cidr): boolean =>
+  routes !== undefined &&
+  [...samplesIn(range, [routes])].every(([to, packet]) => routeFor(routes, to, packet)?.action === 'Drop');

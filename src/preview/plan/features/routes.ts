@@ -1,0 +1,85 @@
+/** The packets of pods that a Vpc's static routes and policy routes begin to drop, or send to another next hop. */
+import { type Address, parseAddress } from '../../../net/address.ts';
+import { type Cidr, contains, everything, formatCidr, isWithin, parseCidrs } from '../../../net/cidr.ts';
+import { equal } from '../../../store/equal.ts';
+import { getOrCreate } from '../../../store/get-or-create.ts';
+import { type OwnRoute, type OwnRoutes, ownRoutesOf, routeFor, samplesIn } from '../../own-routes.ts';
+import type { PodNetwork } from '../../pod-network.ts';
+import { portText, some } from '../../words.ts';
+import { type Effect, gain, lose, type PlanFeature } from '../feature.ts';
+
+export const routesPlan: PlanFeature = {
+  *networkEffects(was, is, { before, after }) {
+    if (was.vpc !== is.vpc) return;
+    const earlier = was.addresses.map((text) => parseAddress(text)!);
+    for (const source of is.addresses.map((text) => parseAddress(text)!)) {
+      const old = earlier.find(({ family }) => family === source.family);
+      const routes =
+        old && ([ownRoutesOf(before.world, was.subnet, old), ownRoutesOf(after.world, is.subnet, source)] as const);
+      if (routes && !equal(routes[0] as never, routes[1] as never)) yield* effectsOf(was, source, ...routes);
+    }
+  },
+};
+
+/** The packets whose fate one route changes. */
+interface Difference {
+  readonly route: OwnRoute;
+  /** The route took them before, and none does afterwards. */
+  readonly hasEnded: boolean;
+  readonly ranges: Set<string>;
+  readonly ports: Set<string>;
+  /** The pod had a route to some of them. */
+  wasRouted: boolean;
+}
+
+const fateOf = (route: OwnRoute | undefined): string =>
+  !route || route.action === 'Allow' ? '' : `${route.action} ${route.nextHops.toSorted()}`;
+
+function effectsOf(
+  network: PodNetwork,
+  { family }: Address,
+  was: OwnRoutes | undefined,
+  is: OwnRoutes | undefined,
+): readonly Effect[] {
+  const differences = new Map<OwnRoute, Difference>();
+  for (const [to, packet] of samplesIn(everything(family), [was, is])) {
+    const [old, next] = [routeFor(was, to, packet), routeFor(is, to, packet)];
+    const hasEnded = fateOf(next) === '';
+    // A route that no longer drops is among the lost protections.
+    if (fateOf(old) === fateOf(next) || (hasEnded && old?.action === 'Drop')) continue;
+    const route = (hasEnded ? old : next)!;
+    const entry = getOrCreate(differences, route, () => ({
+      route,
+      hasEnded,
+      ranges: new Set<string>(),
+      ports: new Set<string>(),
+      wasRouted: false,
+    }));
+    const both = [next, old].flatMap((each) => each ?? []);
+    entry.ranges.add(formatCidr(narrowest(both, to)));
+    for (const text of both.find(({ ports }) => ports)?.ports?.map(portText) ?? ['']) entry.ports.add(text);
+    entry.wasRouted ||=
+      network.egress !== 'None' ||
+      old !== undefined ||
+      parseCidrs(network.reaches).some((range) => contains(range, to));
+  }
+  return [...differences.values()].filter(({ route, wasRouted }) => wasRouted || route.action !== 'Drop').map(effectOf);
+}
+
+const narrowest = (routes: readonly OwnRoute[], address: Address): Cidr =>
+  routes
+    .flatMap(({ destinations }) => destinations.filter((range) => contains(range, address)))
+    .reduce((best, range) => (range.prefix > best.prefix ? range : best));
+
+function effectOf({ route, hasEnded, ranges, ports, wasRouted }: Difference): Effect {
+  const widest = [...ranges].filter((range) => ![...ranges].some((other) => other !== range && isWithin(range, other)));
+  const packets = `packets to ${some(widest)}${ports.has('') ? '' : ` (${some([...ports])})`}`;
+  const hops = route.nextHops.join(', ');
+  if (hasEnded) return lose(`no longer send ${packets} through ${hops}, as ${route.title} did`);
+  const replies = !ports.has('') ? '' : ', including replies';
+  const effect =
+    route.action === 'Drop'
+      ? `lose the ${packets} that ${route.title} drops${replies}`
+      : `send ${packets} through ${hops}, by ${route.title}`;
+  return (wasRouted ? lose : gain)(effect);
+}

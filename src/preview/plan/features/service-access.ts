@@ -1,0 +1,88 @@
+/** Services that a plan ends, and the clients outside a Vpc to which it opens or closes a Service. */
+import type { Inputs } from '../../../model/facts.ts';
+import { hasFeature } from '../../../model/role.ts';
+import type { World } from '../../../store/store.ts';
+import { clusterServices } from '../../../topology/services/cluster-services.ts';
+import { servedExternalIPs } from '../../../topology/services/external-ips.ts';
+import { listingVpcOf } from '../../../topology/services/offered-services.ts';
+import { isReachedByNodes } from '../../../topology/services/service-vpcs.ts';
+import { serviceRoutes } from '../../../topology/services/services.ts';
+import { some } from '../../words.ts';
+import { type Change, type Effect, gain, lose, type PlanFeature, without } from '../feature.ts';
+import { hidesSubnets } from '../hidden-subnets.ts';
+
+interface ServiceFields {
+  /** Whole sentences. Absent if there is none. */
+  readonly services?: readonly Effect[];
+}
+
+export const serviceAccessPlan: PlanFeature<ServiceFields> = {
+  fields(change) {
+    const { before, after } = change;
+    const keys = new Set([before, after].flatMap(({ world }) => world.all('Service')));
+    const services = [
+      ...(hasFeature(after.world, 'serviceProxy') ? [...keys].flatMap((key) => [...ofService(change, key)]) : []),
+      ...before.world.all('Vpc').flatMap((vpc) => (after.world.get('Vpc', vpc) ? ofVpc(change, vpc) : [])),
+    ];
+    return services.length > 0 ? { services } : {};
+  },
+  section: ({ services = [] }) => ({
+    title: 'Services',
+    losses: services.flatMap(({ effect, loss }) => (loss ? effect : [])),
+    gains: services.flatMap(({ effect, loss }) => (loss ? [] : effect)),
+  }),
+};
+
+function* ofService({ before, after }: Change, key: string): Iterable<Effect> {
+  const [was, is] = [before.world.get('Service', key), after.world.get('Service', key)];
+  const answered = answeredPorts(before.world, key);
+  if (!is) {
+    if (answered.length > 0) yield lose(`Service ${key} no longer answers, because it is deleted`);
+    return;
+  }
+  const removed = without(answered, is.ports.map(portName));
+  if (removed.length > 0) yield lose(`Service ${key} no longer has the port ${some(removed)}`);
+  // A team's plan gives its new pods no addresses.
+  const silent = hidesSubnets(after.world) ? [] : without(answered, [...removed, ...answeredPorts(after.world, key)]);
+  if (silent.length > 0) yield lose(`Service ${key} no longer has an endpoint for ${some(silent)}`);
+  const [old, next] = [entrancesOf(before.world, key), entrancesOf(after.world, key)];
+  for (const how of without(old, next)) yield lose(`Service ${key} is no longer reached ${how}`);
+  for (const how of without(next, old)) yield gain(`Service ${key} is reached ${how}`);
+  const moved = (was?.ports ?? []).filter(
+    ({ nodePort, protocol }) =>
+      is.ports.some((each) => each.nodePort) &&
+      nodePort &&
+      !is.ports.some((each) => each.nodePort === nodePort && each.protocol === protocol),
+  );
+  if (moved.length > 0)
+    yield lose(`Service ${key} no longer has the NodePort ${moved.map(({ nodePort }) => nodePort).join(', ')}`);
+}
+
+const portName = ({ protocol, port }: { readonly protocol: string; readonly port: number }): string =>
+  `${protocol} ${port}`;
+
+const answeredPorts = (world: World<Inputs>, key: string): readonly string[] => [
+  ...new Set(world.derive(serviceRoutes, key).flatMap((route) => (route.cluster.length > 0 ? portName(route) : []))),
+];
+
+/** How clients that are no pods reach a Service, as phrases that follow "is reached". through-nodes.ts has the exposed Services of private Vpcs. */
+function entrancesOf(world: World<Inputs>, key: string): readonly string[] {
+  const service = world.get('Service', key);
+  if (!service) return [];
+  const isOnNodes = !hidesSubnets(world) && world.derive(isReachedByNodes, key);
+  const addresses = [...service.ingressIPs, ...(isOnNodes ? servedExternalIPs(world, service) : [])];
+  return [
+    ...addresses.map((address) => `from outside at ${address}`),
+    ...(isOnNodes && service.ports.some(({ nodePort }) => nodePort) ? ['from outside at its NodePorts'] : []),
+    ...(listingVpcOf(world, key, 'servicesForNodes') === undefined ? [] : ['from the nodes']),
+  ];
+}
+
+function ofVpc({ before, after }: Change, vpc: string): readonly Effect[] {
+  const usable = (world: World<Inputs>): readonly string[] => world.derive(clusterServices, vpc).map(({ key }) => key);
+  const [was, is] = [usable(before.world), usable(after.world)];
+  return [
+    ...without(was, is).map((key) => lose(`The pods of Vpc ${vpc} can no longer use Service ${key}`)),
+    ...without(is, was).map((key) => gain(`The pods of Vpc ${vpc} can use Service ${key}`)),
+  ];
+}
