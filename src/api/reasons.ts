@@ -994,9 +994,10 @@ export const reasonEntries = [
     reason: 'NoMatchingNodes',
     type: 'Ready',
     status: 'True',
-    kinds: ['BGPPeer', 'NetworkConfig'],
-    meaning: 'The BGPPeer, or mirroring.nodeMirror of the NetworkConfig, selects no node.',
-    cure: 'Change nodeSelector, or label nodes.',
+    kinds: ['BGPPeer', 'NetworkConfig', 'Vpc', 'VpcClaim'],
+    meaning:
+      'The BGPPeer, mirroring.nodeMirror of the NetworkConfig, or exposedNodeSelector of the Vpc selects no node.',
+    cure: 'Change the selector, or label nodes.',
   },
   {
     reason: 'PartlyShadowed',

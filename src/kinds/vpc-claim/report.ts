@@ -19,7 +19,7 @@ import { changeOf, expansionOf } from '../../topology/self-service/expansion.ts'
 import { claimRefusal } from '../../topology/self-service/grants.ts';
 import { holdingsOf, isClaimUsed, remainingParts } from '../../topology/self-service/holdings.ts';
 import { classFinding, nameTaken, withdrawnFeature } from '../../topology/self-service/requests.ts';
-import { offerFinding } from '../../topology/services/offered-services.ts';
+import { emptyNodeSelection, offerFinding } from '../../topology/services/offered-services.ts';
 import { classNameOf, servingClaim } from '../../topology/subnets/claimed-namespaces.ts';
 import type { Report } from '../kind.ts';
 import { inUse } from '../programmed.ts';
@@ -121,6 +121,8 @@ function ready(world: World<Inputs>, claim: Claim): Verdict {
         reason,
         `Subnet ${name} is full. Write a smaller prefixLength, or add a Subnet with the same podSelector.`,
       );
+    const unexposed = reason === 'NoMatchingNodes' && emptyNodeSelection(world, name);
+    if (unexposed) return note(unexposed.reason, unexposed.message);
     if (reason === 'PartlyReachable')
       return note(
         reason,

@@ -35,8 +35,8 @@ function missingRelays(world: World<Inputs>, vpc: string): Finding | undefined {
   );
 }
 
-/** The verdict for a Vpc that is otherwise Ready. @param attachedNodes how many nodes are on its join network */
-export function capacityVerdict(world: World<Inputs>, vpc: string, attachedNodes: number, notes: string): Verdict {
+/** The verdict for a Vpc whose verdict would otherwise be `fine`. @param attachedNodes how many nodes are on its join network */
+export function capacityVerdict(world: World<Inputs>, vpc: string, attachedNodes: number, fine: Verdict): Verdict {
   const clientNodes = clientNodesOf(world, vpc).served.length;
   const beyond =
     (clientNodes > 0 ? missingTunnelKey(world, platformOwner) : undefined) ??
@@ -53,5 +53,5 @@ export function capacityVerdict(world: World<Inputs>, vpc: string, attachedNodes
         `${mostOf(relayCapacity(field))} endpoints that the Services in ${field} can have exist. ${fewerEndpoints}`,
     ),
   ]);
-  return { status: 'True', reason: near?.reason ?? 'Ready', message: [near?.message, notes].filter(Boolean).join(' ') };
+  return near ? { ...fine, reason: near.reason, message: `${near.message} ${fine.message}`.trim() } : fine;
 }

@@ -136,17 +136,22 @@ export function whySkipped(world: World<Inputs>, key: string): string | undefine
 /** Warnings about the selectors of a Vpc, for the message of its condition Ready. */
 export function selectorWarnings(world: World<Inputs>, vpc: string): readonly string[] {
   if (!world.derive(hasServiceLink, vpc)) return [];
-  const warnings = (['exposedServices', 'sharedServices'] as const)
+  return (['exposedServices', 'sharedServices'] as const)
     .filter((field) => world.derive(selectedServices, vpc, field).length > MOST_SELECTED)
     .map(
       (field) =>
         `${selectorFields[field]} selects more than ${MOST_SELECTED} Services, so the newest are left out. Narrow the selectors.`,
     );
-  if (exposesServices(world, vpc) && exposingNodes(world, vpc)?.length === 0)
-    warnings.push(
+}
+
+/** The finding if no node serves the exposed Services of a Vpc. A tenant may read it. */
+export function emptyNodeSelection(world: World<Inputs>, vpc: string): Finding | undefined {
+  if (!exposesServices(world, vpc) || exposingNodes(world, vpc)?.length !== 0) return undefined;
+  return {
+    reason: 'NoMatchingNodes',
+    message:
       'exposedNodeSelector selects no node, so the exposed Services do not answer. The network admin must label a node, or change the selector.',
-    );
-  return warnings;
+  };
 }
 
 /** The Services of one list and of its selectors that are in effect. */

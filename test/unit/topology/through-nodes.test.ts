@@ -216,7 +216,7 @@ describe('a private Vpc through the nodes', () => {
       );
       assert.match(
         start().apply(`Vpc red {${selectors}, ${onEdge}}`).says('Vpc/red'),
-        /exposedNodeSelector selects no node/,
+        /^NoMatchingNodes: exposedNodeSelector selects no node/,
       );
     });
 
@@ -245,6 +245,10 @@ describe('a private Vpc through the nodes', () => {
       assert.deepEqual(
         ['shop/web', 'red/web'].map((key) => openingsOfService(history.now.world, key)),
         [['from outside through node n2', 'from namespace ingress in Vpc default'], []],
+      );
+      assert.match(
+        history.remove('Node/n2').says('VpcClaim/shop/main'),
+        /^NoMatchingNodes: exposedNodeSelector selects no node.*The network admin must label a node/,
       );
     });
 
