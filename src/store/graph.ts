@@ -8,12 +8,16 @@
  *
  * A derived cell with many readers is verified before they are marked stale: what all pods of a Subnet read mostly stays the same, and
  * checking each pod would be expensive. Until then the cell is in doubt; every read from outside the graph first settles such cells.
+ * A cell that has read many others remembers which of them have marked it stale, and is verified against those alone.
  */
 import { equal } from './equal.ts';
 import { each, fixed, minus, plus, type SmallSet, sizeOf } from './small-set.ts';
 
 /** Readers above which a stale cell is verified before they are told. */
 const MANY_READERS = 16;
+
+/** Reads above which a stale cell remembers which of them may have changed. It remembers as many of them at most. */
+const MANY_READS = 16;
 
 /** What all cells of one type share. There are many cells, so each holds as little as possible. */
 export interface CellType {
@@ -96,8 +100,12 @@ export class Graph {
   #computation = 0;
   /** Stale cells with many readers that are not marked stale yet, and the revision at which each cell last changed. */
   readonly #doubtful = new Map<DerivedCell<unknown>, number>();
+  /** Stale cells with many reads, and the only ones of these reads that may have changed. */
+  readonly #suspects = new Map<DerivedCell<unknown>, Cell[]>();
   /** How many computations ran: what the tests count instead of time. */
   computations = 0;
+  /** How many earlier reads were checked for a change. */
+  verifications = 0;
 
   /** Sets the value of an input. Returns whether it changed. */
   set<T>(cell: InputCell<T>, value: T): boolean {
@@ -165,6 +173,7 @@ export class Graph {
     cell.stale = true;
     cell.outcome = notComputed;
     this.#doubtful.delete(cell);
+    this.#suspects.delete(cell);
     for (const read of each(reads)) read.readers = minus(read.readers, cell);
     tellUnread(reads);
   }
@@ -179,6 +188,7 @@ export class Graph {
     const pending: Cell[] = [cell];
     for (let next = pending.pop(); next; next = pending.pop()) {
       for (const reader of each(next.readers)) {
+        if (sizeOf(reader.reads) > MANY_READS) this.#suspect(reader, next);
         if (reader.stale) continue;
         reader.stale = true;
         reader.type.onStale?.(reader.key);
@@ -186,6 +196,13 @@ export class Graph {
         else if (!this.#doubtful.has(reader)) this.#doubtful.set(reader, reader.changedAt);
       }
     }
+  }
+
+  #suspect(reader: DerivedCell<unknown>, read: Cell): void {
+    const suspects = this.#suspects.get(reader);
+    if (!reader.stale) this.#suspects.set(reader, [read]);
+    else if (suspects?.length === MANY_READS) this.#suspects.delete(reader);
+    else if (suspects && !suspects.includes(read)) suspects.push(read);
   }
 
   #refresh(cell: DerivedCell<unknown>): void {
@@ -201,7 +218,15 @@ export class Graph {
 
   /** Whether anything the cell read has another value than when it read it. */
   #readsChanged(cell: DerivedCell<unknown>): boolean {
-    for (const read of each(cell.reads)) {
+    const suspects = this.#suspects.get(cell);
+    if (suspects) {
+      this.#suspects.delete(cell);
+      // In the order of reading: after a change of an earlier read, a later one may not be needed any more.
+      const reads = cell.reads as readonly Cell[];
+      suspects.sort((a, b) => reads.indexOf(a) - reads.indexOf(b));
+    }
+    for (const read of suspects ?? each(cell.reads)) {
+      this.verifications++;
       if (read instanceof DerivedCell) this.#refresh(read);
       if (read.changedAt > cell.verifiedAt) return true;
     }
@@ -212,6 +237,7 @@ export class Graph {
     const before = cell.reads;
     for (const read of each(before)) read.readers = minus(read.readers, cell);
     cell.reads = undefined;
+    this.#suspects.delete(cell);
     this.#computing.push(cell);
     this.computations++;
     const outer = this.#computation;

@@ -48,8 +48,32 @@ describe('Graph', () => {
     assert.equal(graph.value(readers[7]!), 8, 'a read without settle() returns the new value too');
   });
 
+  it('verifies a cell with many reads against those that may have changed, in the order of reading', () => {
+    const graph = new Graph();
+    const inputs = Array.from({ length: 100 }, () => new InputCell({ name: 'input' }, 1));
+    const computed: number[] = [];
+    const parities = inputs.map((input, index) => {
+      const compute = () => computed.push(index) && graph.input(input) % 2;
+      return new DerivedCell({ name: 'parity', compute });
+    });
+    const firstEven = new DerivedCell({
+      name: 'first even',
+      compute: () => parities.findIndex((cell) => graph.value(cell) === 0),
+    });
+    const changed = (changes: Readonly<Record<number, number>>) => {
+      const { verifications } = graph;
+      computed.length = 0;
+      for (const [index, value] of Object.entries(changes).reverse()) graph.set(inputs[Number(index)]!, value);
+      return { value: graph.value(firstEven), computed, verifications: graph.verifications - verifications };
+    };
+    assert.equal(changed({}).value, -1);
+    assert.deepEqual(changed({ 70: 3 }), { value: -1, computed: [70], verifications: 2 });
+    assert.equal(changed({ ...inputs.map((_, index) => (index === 99 ? 2 : 5)) }).value, 99);
+    assert.deepEqual(changed({ 30: 2, 60: 7 }), { value: 30, computed: [30], verifications: 2 });
+  });
+
   it('shows no mixture of old and new when cells with many readers depend on each other, at whatever depth', () => {
-    // Layers of cells, each of which reads two of the layers before; some have many readers, some few.
+    // Layers of cells, each of which reads two of the layers before; some have many readers or many reads, some few.
     const salt = fc.nat(127);
     const seed = fc.array(fc.array(salt, { minLength: 4, maxLength: 4 }), { minLength: 3, maxLength: 6 });
     const changes = fc.array(fc.tuple(fc.nat(5), fc.nat(5)), { minLength: 1, maxLength: 12 });
@@ -66,10 +90,11 @@ describe('Graph', () => {
             (salt) => [below.length - 1 - (salt % below.length), (salt >> 3) % below.length] as const,
           );
           const mix = (parts: readonly number[]) => Math.floor((parts.reduce((sum, each) => sum + each, 0) * 3) / 4);
-          const cells = picks.map(
-            (of, index) =>
-              new DerivedCell({ name: `${depth}/${index}`, compute: () => mix(of.map((at) => below[at]!())) }),
-          );
+          const cells = picks.map((of, index) => {
+            const others = Array.from({ length: (salts[index]! % 2) * 20 }, () => new InputCell({ name: 'other' }, 0));
+            const compute = () => mix([...others.map((cell) => graph.input(cell)), ...of.map((at) => below[at]!())]);
+            return new DerivedCell({ name: `${depth}/${index}`, compute });
+          });
           for (const [index, cell] of cells.entries())
             for (let reader = 0; reader < (((salts[index] ?? 0) >> 6) % 2) * 20; reader++)
               graph.value(new DerivedCell({ name: `reader of ${cell.name}`, compute: () => graph.value(cell) }));
