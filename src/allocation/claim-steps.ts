@@ -5,7 +5,7 @@ import type { GatewaySpec, VpcClaimAllocated, VpcClaimGrant, VpcPeeringSpec } fr
 import { backupAnnotation, inUseFinalizer, labels } from '../api/group.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { PartKind } from '../model/vpc-claims.ts';
-import { isUndecided, partKinds, partName, partsOfKind } from '../model/vpc-claims.ts';
+import { isUndecided, partKinds, partName, partsOfKind, vpcClassNamed } from '../model/vpc-claims.ts';
 import { isInRanges, parseEitherWay } from '../net/cidr.ts';
 import { equal } from '../store/equal.ts';
 import type { World } from '../store/store.ts';
@@ -63,7 +63,7 @@ export function claimStep(world: World<Inputs>, key: string): ClaimStep | undefi
 /** Whether the Vpcs that a part names exist and are parts too, or are created in the same step. An admin's Vpc may have taken the name since the grant. */
 function hasOwnVpcs(world: World<Inputs>, { meta, granted }: Inputs['VpcClaim'], { spec }: ClaimPart): boolean {
   const { vpc, peer } = spec as Partial<VpcPeeringSpec>;
-  const offer = world.get('VpcClass', granted!.class)?.spec;
+  const offer = world.derive(vpcClassNamed, granted!.class)?.spec;
   const shared = offer?.sharedVpc;
   return [vpc, peer].every((name) => {
     if (name === undefined || name === shared) return true;
@@ -121,11 +121,11 @@ export function partStep(world: World<Inputs>, kind: PartKind, name: string): Pa
     return earlier.every((each) => world.count(partsOfKind(each), key) === 0) ? 'delete' : undefined;
   }
   if (wanted) return changeOf(world, wanted);
-  if (!claim?.granted || !world.get('VpcClass', claim.granted.class)) return undefined;
+  if (!claim?.granted || !world.derive(vpcClassNamed, claim.granted.class)) return undefined;
   if (kind !== 'Subnet' || !isSubnetUsed(world, name)) return 'delete';
   // The entry was removed. The class still limits the pods that are left, and can close their egress path.
   const { spec, growth } = world.get('Subnet', name)!;
-  const offer = world.get('VpcClass', claim.granted.class)!.spec;
+  const offer = world.derive(vpcClassNamed, claim.granted.class)!.spec;
   const closed = !offer.gateway && spec.egress.mode === 'Centralized' && { egress: {} };
   return changeOf(world, {
     kind,

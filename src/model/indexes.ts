@@ -8,7 +8,7 @@ import type { Inputs, IPFacts, NodeNetworkFacts } from './facts.ts';
 import { labelTerms, requiredLabel, selectorTerms } from './kubernetes/selector.ts';
 import { mirrorClaim } from './mirror-sinks.ts';
 import { podSetKey, subjectOf } from './policies/pod-sets.ts';
-import { serviceShardIndex } from './service-shards.ts';
+import { shardIndexes } from './shards.ts';
 import { tenantIndexes } from './tenant-indexes.ts';
 import { claimIndexes } from './vpc-claims.ts';
 
@@ -355,7 +355,7 @@ export const indexes: readonly Index<Inputs>[] = [
     kind: 'Subnet',
     values: ({ spec }: Inputs['Subnet']) => selectorTerms(spec.namespaceSelector),
   },
-  serviceShardIndex,
+  ...shardIndexes,
   ...tenantIndexes,
   { name: sessionsOfNamespace, kind: 'MirrorSession', values: ({ meta }: Inputs['MirrorSession']) => [meta.namespace] },
   {

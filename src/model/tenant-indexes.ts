@@ -1,12 +1,18 @@
 /** Indexes that find the few Vpcs or Subnets of interest. A derivation that read all of them would run again for each new tenant. */
+
 import { canonicalCidrs, parseCidrs } from '../net/cidr.ts';
 import { type Index, indexName } from '../store/store.ts';
 import type { Inputs } from './facts.ts';
+import { gatewayLinkName, serviceLinkName } from './port-names.ts';
+import { rangeIndex } from './range-index.ts';
 
 const vpcTraits = {
   nodeAttachment: ({ spec }) => spec.nodeAttachment !== undefined,
+  joinCidrs: ({ joinCidrs }) => joinCidrs !== undefined,
+  clusterServices: ({ spec }) => spec.clusterServices !== undefined,
   ownRoutes: ({ spec }) => spec.staticRoutes !== undefined || spec.policyRoutes !== undefined,
   sharedServices: ({ spec }) => spec.sharedServices !== undefined || spec.sharedServiceSelectors !== undefined,
+  exposedServices: ({ spec }) => spec.exposedServices !== undefined || spec.exposedServiceSelectors !== undefined,
   offeredServices: ({ offered }) => Boolean(offered?.length),
   serviceLink: ({ serviceLink }) => serviceLink !== undefined,
   nodeGateways: ({ nodeGateways }) => Boolean(nodeGateways?.length),
@@ -14,8 +20,10 @@ const vpcTraits = {
 
 /** The Vpcs that have something in their spec or status. */
 export const vpcsWith = indexName<[trait: keyof typeof vpcTraits]>('Vpc by trait');
-/** Vpcs by `status.link`. */
-export const vpcsByLink = indexName('Vpc by link');
+/** Vpcs by the numbers in their status: those of their node link, their service link and the links of their Gateways. */
+export const vpcsByLinkNumber = indexName('Vpc by link number');
+/** Vpcs by the names of those links. */
+export const vpcsByLinkName = indexName('Vpc by link name');
 /** The Subnets of type External, and those with `default: true`. */
 export const subnetsThatAre = indexName<[trait: 'External' | 'default']>('Subnet by trait');
 /** Subnets by each of their ranges, in canonical text. */
@@ -25,13 +33,33 @@ export const subnetsByPrefixLength = indexName('Subnet by prefix length');
 /** The floating addresses that lead into any Vpc according to their status, under the empty text. */
 export const leadingFloatingIPs = indexName('floating IP with a Vpc');
 
+/** Subnets by their ranges, and by the wider ones that they ask for. */
+export const subnetRanges = rangeIndex('Subnet', ({ spec, growth }) => [...spec.cidrs, ...(growth?.cidrs ?? [])]);
+/** VpcClaims by the ranges that they were granted. */
+export const claimRanges = rangeIndex('VpcClaim', ({ granted }) => granted?.ranges.flatMap(({ cidrs }) => cidrs) ?? []);
+/** Vpcs with `platformAccess` by the ranges in their status. */
+export const platformAccessRanges = rangeIndex('Vpc', ({ spec, platformCidrs = [] }) =>
+  spec.platformAccess ? platformCidrs : [],
+);
+
+const storedLinks = ({ meta, link, serviceLink, nodeGateways = [] }: Inputs['Vpc']) =>
+  [
+    { name: meta.name, link },
+    { name: serviceLinkName(meta.name), link: serviceLink },
+    ...nodeGateways.map((gateway) => ({ name: gatewayLinkName(gateway.name), link: gateway.link })),
+  ].filter((each) => each.link !== undefined);
+
 export const tenantIndexes: readonly Index<Inputs>[] = [
+  subnetRanges.index,
+  claimRanges.index,
+  platformAccessRanges.index,
   {
     name: vpcsWith,
     kind: 'Vpc',
     values: (vpc: Inputs['Vpc']) => Object.entries(vpcTraits).flatMap(([trait, has]) => (has(vpc) ? trait : [])),
   },
-  { name: vpcsByLink, kind: 'Vpc', values: ({ link }: Inputs['Vpc']) => (link === undefined ? [] : [String(link)]) },
+  { name: vpcsByLinkNumber, kind: 'Vpc', values: (vpc) => storedLinks(vpc).map(({ link }) => String(link)) },
+  { name: vpcsByLinkName, kind: 'Vpc', values: (vpc) => storedLinks(vpc).map(({ name }) => name) },
   {
     name: subnetsThatAre,
     kind: 'Subnet',

@@ -11,7 +11,7 @@ import type {
   VpcClassSpec,
 } from '../api/generated/types.ts';
 import { equal } from '../store/equal.ts';
-import type { Index, IndexName } from '../store/store.ts';
+import type { Derivation, Index, IndexName } from '../store/store.ts';
 import { indexName } from '../store/store.ts';
 import { type BackupFacts, backupFacts } from './backup-note.ts';
 import type { Meta } from './meta.ts';
@@ -36,7 +36,7 @@ export interface VpcClaimFacts extends ResourceFacts<VpcClaimSpec>, BackupFacts 
 
 /** A VpcClass, with the ranges that it gives out last. */
 export interface VpcClassFacts extends ResourceFacts<VpcClassSpec> {
-  readonly released: readonly string[];
+  readonly released?: readonly string[];
 }
 
 /** Facts of a VpcClaim. */
@@ -57,6 +57,20 @@ export const vpcClassFacts = (own: VpcClass): VpcClassFacts => ({
   ...resourceFacts(own, own.spec),
   released: own.status?.released ?? [],
 });
+
+/** A VpcClass without those ranges. */
+export type ClassOffer = ResourceFacts<VpcClassSpec>;
+
+/** What claims read of their class. Each deleted claim changes `released`, which must not concern the others. */
+export const vpcClassNamed: Derivation<{ readonly VpcClass: VpcClassFacts }, ClassOffer | undefined> = {
+  name: 'vpcClass',
+  compute(world, name) {
+    const facts = world.get('VpcClass', name);
+    if (!facts) return undefined;
+    const { released: _, ...offer } = facts;
+    return offer;
+  },
+};
 
 /** The name of a claim's Vpc and Gateway, or of the Subnet of one entry. Only a namespace can contain `--`, so no two claims get one name. */
 export const partName = ({ namespace, name }: Pick<Meta, 'namespace' | 'name'>, entry?: string): string =>
@@ -106,7 +120,7 @@ export const subnetEntries = (
 export const claimsOfNamespace = indexName('VpcClaim by namespace');
 /** Granted VpcClaims by namespace. */
 export const grantsOfNamespace = indexName('granted VpcClaim by namespace');
-/** Granted VpcClaims by class, and all of them under the empty name. */
+/** Granted VpcClaims by class. */
 export const grantsOfClass = indexName('granted VpcClaim by class');
 /** The VpcClaims that wait for a grant, all under the empty name. */
 export const undecidedClaims = indexName('undecided VpcClaim');
@@ -124,7 +138,7 @@ export const claimIndexes: readonly Index<Record<PartKind | 'VpcClaim', unknown>
   {
     name: grantsOfClass,
     kind: 'VpcClaim',
-    values: ({ granted }: VpcClaimFacts) => (granted ? ['', granted.class] : []),
+    values: ({ granted }: VpcClaimFacts) => (granted ? [granted.class] : []),
   },
   { name: undecidedClaims, kind: 'VpcClaim', values: (claim: VpcClaimFacts) => (isUndecided(claim) ? [''] : []) },
   ...partKinds.map((kind) => ({

@@ -6,7 +6,7 @@
 import { ipMigratingTo, ipOfPod } from '../model/addressing/pod-ip.ts';
 import { isRunning } from '../model/kubernetes/kubernetes.ts';
 import { hasFeature } from '../model/role.ts';
-import { byService } from '../model/service-shards.ts';
+import { byService } from '../model/shards.ts';
 import { subnetsThatAre } from '../model/tenant-indexes.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { isLive } from '../topology/addressing/virtual-machines.ts';

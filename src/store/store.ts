@@ -54,6 +54,8 @@ export interface Derivation<Inputs, V, Parts extends readonly string[] = [key: s
   readonly name: string;
   /** Computed anew for each reader: an answer that costs less than its memory. */
   readonly isPlain?: true;
+  /** Its value stays when its last reader is gone: an answer that is needed only now and then, and that costs much to derive from nothing. */
+  readonly isKept?: true;
   compute(world: World<Inputs>, ...key: Parts): V;
 }
 
@@ -265,6 +267,7 @@ export class Store<Inputs> {
             ? derivation.compute(this.world, ...each.split(SEPARATOR))
             : derivation.compute(this.world, each),
         onUnread: (cell) => {
+          if (derivation.isKept) return;
           leave(derived.cells, cell);
           this.graph.drop(cell as DerivedCell<unknown>);
         },

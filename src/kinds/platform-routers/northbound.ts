@@ -41,11 +41,11 @@ import type { World } from '../../store/store.ts';
 import { platformPriority, routerPriority } from '../../topology/egress/priorities.ts';
 import { configOf, joinNetworkOf } from '../../topology/join-network/join-network.ts';
 import { routerNodes } from '../../topology/platform-access/clients.ts';
-import { platformRanges, platformVpcs } from '../../topology/platform-access/ranges.ts';
+import { allPlatformRanges } from '../../topology/platform-access/ranges.ts';
 
 /** The rows. */
 export function northbound(context: Northbound, world: World<Inputs>): Translation {
-  const ranges = world.derive(platformVpcs, '').flatMap((vpc) => world.derive(platformRanges, vpc));
+  const ranges = world.derive(allPlatformRanges, '').flat();
   if (ranges.length === 0) return { resolved: true, output: nothing };
   const gateway = configOf(world) && joinNetworkOf(world, world.get('Vpc', defaultName)!)?.gateways[0];
   if (!gateway) return { resolved: false, output: nothing };

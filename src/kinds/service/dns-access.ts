@@ -4,6 +4,7 @@
  */
 
 import type { Inputs } from '../../model/facts.ts';
+import { byShard } from '../../model/shards.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import { switchesOf } from '../../northbound/nodes.ts';
 import { observed } from '../../northbound/observed.ts';
@@ -24,11 +25,14 @@ export function dnsAccessRows(context: Northbound, world: World<Inputs>, key: st
     .flatMap((each) => observed(context, world, `Service/${key}`, each.vpc, accessRows(context, world, key, each)));
 }
 
+const isAskedInShard = byShard('Vpc', 'isAskedByVpcs', (world: World<Inputs>, vpcs, key) =>
+  vpcs.some((vpc) => world.derive(clusterServices, vpc).some((each) => each.key === key)),
+);
+
 /** Whether pods of any Vpc use a Service through their nodes. */
 const isAskedByNodes: Derivation<Inputs, boolean> = {
   name: 'isAskedByNodes',
-  compute: (world, key) =>
-    world.all('Vpc').some((vpc) => world.derive(clusterServices, vpc).some((each) => each.key === key)),
+  compute: (world, key) => world.derive(isAskedInShard, key).includes(true),
 };
 
 function accessRows(

@@ -6,7 +6,7 @@ import type { Reason } from '../../api/reasons.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
 import { firstNames, trueFor, verdict } from '../../model/verdict.ts';
-import { isUndecided, partName } from '../../model/vpc-claims.ts';
+import { isUndecided, partName, vpcClassNamed } from '../../model/vpc-claims.ts';
 import type { World } from '../../store/store.ts';
 import { podsInSubnets } from '../../topology/addressing/shares.ts';
 import { activeNodeAddresses } from '../../topology/gateways/node-gateways.ts';
@@ -136,7 +136,7 @@ function ready(world: World<Inputs>, claim: Claim): Verdict {
 
 /** The Subnets that the class's platform access leaves out. */
 function platformNote(world: World<Inputs>, { meta, granted }: Claim): string {
-  if (!granted || !world.get('VpcClass', granted.class)?.spec.vpc?.platformAccess) return '';
+  if (!granted || !world.derive(vpcClassNamed, granted.class)?.spec.vpc?.platformAccess) return '';
   const covered = coveredSubnets(world, partName(meta));
   const names = granted.ranges.map(({ name }) => name).filter((name) => !covered.includes(partName(meta, name)));
   if (names.length === 0) return '';
@@ -147,7 +147,7 @@ function statusOf(world: World<Inputs>, claim: Claim): Report['status'] {
   const { meta, granted, isGrantUnwritten } = claim;
   const peers = boundPeers(world, claim);
   const name = granted?.class ?? classNameOf(world, meta.namespace);
-  const offer = name === undefined ? undefined : world.get('VpcClass', name)?.spec;
+  const offer = name === undefined ? undefined : world.derive(vpcClassNamed, name)?.spec;
   const named = granted && world.get('Gateway', partName(meta));
   const gateway = named?.part ? named : undefined;
   const [first, ...others] = granted?.ranges.map(({ cidrs }) => cidrs.join(',')) ?? [];

@@ -10,7 +10,8 @@ import { grantsOfClass } from '../../model/vpc-claims.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/join-network/join-network.ts';
-import { freeBlocks, largestFree } from '../../topology/self-service/grants.ts';
+import { largestFree } from '../../topology/self-service/grants.ts';
+import { freeBlocks } from '../../topology/self-service/holdings.ts';
 import type { Report } from '../kind.ts';
 import { inUse } from '../programmed.ts';
 

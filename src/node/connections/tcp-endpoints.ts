@@ -7,7 +7,7 @@ import { endpointOf, kernelSelector, requestedOf } from '../../kernel/connection
 import type { Inputs } from '../../model/facts.ts';
 import { hasFeature } from '../../model/role.ts';
 import { servesService } from '../../model/served-services.ts';
-import { type ByService, byService, entriesOf, membersOnlyIn } from '../../model/service-shards.ts';
+import { type ByService, byService, entriesOf, membersOnlyIn } from '../../model/shards.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { local as thisNode } from '../facts.ts';

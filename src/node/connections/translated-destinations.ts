@@ -2,7 +2,7 @@
 
 import type { Connection } from '../../kernel/connections.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { type ByService, byService, membersOf, membersOnlyIn } from '../../model/service-shards.ts';
+import { type ByService, byService, membersOf, membersOnlyIn } from '../../model/shards.ts';
 import { leadingFloatingIPs } from '../../model/tenant-indexes.ts';
 import { formatAddress } from '../../net/address.ts';
 import { type Cidr, isInRanges, parseCidrs } from '../../net/cidr.ts';

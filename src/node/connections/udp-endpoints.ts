@@ -6,7 +6,7 @@
 import { type Connection, endpointOf, switchEndpointSelector } from '../../kernel/connections.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { servesService } from '../../model/served-services.ts';
-import { type ByService, byService, membersOf, membersOnlyIn } from '../../model/service-shards.ts';
+import { type ByService, byService, membersOf, membersOnlyIn } from '../../model/shards.ts';
 import { familyOf } from '../../net/address.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';

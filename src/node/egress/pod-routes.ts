@@ -8,7 +8,7 @@ import { ipOfPod, mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { claimedAddresses, subnetsOfVpc } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
-import { byService, entriesOf } from '../../model/service-shards.ts';
+import { byService, entriesOf } from '../../model/shards.ts';
 import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, networkOfOne, outermost, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

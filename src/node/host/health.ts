@@ -2,11 +2,12 @@
 
 import { hasPhysicalPorts } from '../../model/addressing/physical.ts';
 import { missingConfig } from '../../model/role.ts';
+import { byShard } from '../../model/shards.ts';
 import { type Finding, remark } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { tunnelOverhead } from '../../net/tunnel.ts';
 import type { World } from '../../store/store.ts';
-import { subnetNetwork } from '../../topology/subnets/subnets.ts';
+import { subnetNetwork, usualMtu } from '../../topology/subnets/subnets.ts';
 import { isBorderBridge } from '../clusters/bridges.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
@@ -128,13 +129,24 @@ function missingReference(world: World<AgentInputs>, node: string): Finding | un
   return undefined;
 }
 
+/** Whether the pods of a Subnet send larger packets through the tunnels. */
+function exceeds(world: World<AgentInputs>, name: string, mtu: number): boolean {
+  const subnet = world.get('Subnet', name)!;
+  if (hasPhysicalPorts(subnet) || (subnet.spec.mtu ?? usualMtu(world)) <= mtu) return false;
+  return world.derive(subnetNetwork, name) !== undefined;
+}
+
+const subnetsAbove = byShard('Subnet with an MTU', 'subnetsAboveMtu', (world: World<AgentInputs>, names, mtu) =>
+  names.filter((name) => exceeds(world, name, Number(mtu))),
+);
+
 function mtuFinding(world: World<AgentInputs>, node: string): Finding | undefined {
   const mtu = tunnelOf(world, node)?.mtu;
   if (mtu === undefined) return undefined;
-  const large = world
-    .all('Subnet')
-    .filter((name) => !hasPhysicalPorts(world.get('Subnet', name)))
-    .find((name) => (world.derive(subnetNetwork, name)?.mtu ?? 0) > mtu);
+  const [large] =
+    usualMtu(world) > mtu
+      ? [world.all('Subnet').find((name) => exceeds(world, name, mtu))]
+      : world.derive(subnetsAbove, String(mtu)).flat().sort();
   if (large === undefined) return undefined;
   return {
     reason: 'MTUTooSmall',

@@ -1,7 +1,7 @@
 /** What a node's agent needs to know to read DNS answers for policies with domain names. */
 
 import { compare } from '../../model/precedence.ts';
-import { byService, entriesOf } from '../../model/service-shards.ts';
+import { byService, entriesOf } from '../../model/shards.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../../topology/join-network/join-network.ts';

@@ -8,7 +8,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { byAge, compare } from '../../model/precedence.ts';
-import { type ByService, byService } from '../../model/service-shards.ts';
+import { type ByService, byService } from '../../model/shards.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { isForwarded } from '../../topology/services/services.ts';
 import type { AgentInputs } from '../facts.ts';

@@ -6,7 +6,7 @@ import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { claimedAddresses, subnetsOfVpc } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { linkPortName, nodePortName } from '../../model/port-names.ts';
-import { byService, entriesOf } from '../../model/service-shards.ts';
+import { byService, entriesOf } from '../../model/shards.ts';
 import { subnetsThatAre } from '../../model/tenant-indexes.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

@@ -10,7 +10,8 @@ import { gatewaysOfVpc, subnetsOfVpc, vpcsWithPlatformAccess } from '../../model
 import { incumbency } from '../../model/precedence.ts';
 import { hasFeature, otherPluginCidrs } from '../../model/role.ts';
 import { routedSubnets } from '../../model/routed.ts';
-import { parseRange } from '../../net/cidr.ts';
+import { platformAccessRanges, vpcsWith } from '../../model/tenant-indexes.ts';
+import { parseRange, type Range } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { reachedByVpc, withoutPhysical } from './peered-ranges.ts';
 import type { HeldClaim, Use } from './uses.ts';
@@ -138,6 +139,10 @@ const platformClaims: Derivation<Inputs, readonly HeldClaim[]> = {
   },
 };
 
+/** Those of all Vpcs that may overlap one of some ranges. */
+export const platformClaimsNear = (world: World<Inputs>, ranges: readonly Range[]): readonly HeldClaim[] =>
+  platformAccessRanges.near(world, ranges).flatMap((vpc) => world.derive(platformClaims, vpc));
+
 /** The ranges to which a Vpc with platform access replies. */
 function platformClientClaims(world: World<Inputs>, vpc: string): readonly HeldClaim[] {
   if (!world.get('Vpc', vpc)?.spec.platformAccess) return [];
@@ -194,7 +199,7 @@ export const heldOnNodes: Derivation<Inputs, readonly HeldClaim[], [use: Use]> =
         return claimsOf(use, texts, `LoadBalancerIPPool ${name}`, 'remove that one from the pool');
       });
     return world
-      .all('Vpc')
+      .list(vpcsWith, 'joinCidrs')
       .filter((name) => holdsJoinNetwork(world.get('Vpc', name)!))
       .flatMap((name) => world.derive(heldInRouter, name, use))
       .concat(use === 'overlay' ? world.derive(routedClaims, '') : []);

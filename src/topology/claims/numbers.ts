@@ -17,11 +17,21 @@ export interface NumberClaim {
 export class Numbers {
   readonly #size: number;
   readonly #hash: (name: string) => number;
+  readonly #isReserved: (number: number) => boolean;
   readonly #taken = new Map<string, Set<number>>();
   readonly #given = new Map<string, number>();
 
-  /** @param claims all objects, in order: if two have stored the same number, as after a partial restore, the first keeps it */
-  constructor(size: number, hash: (name: string) => number, claims: readonly NumberClaim[]) {
+  /**
+   * @param claims all objects, in order: if two have stored the same number, as after a partial restore, the first keeps it
+   * @param isReserved whether an object that is not among them has a number
+   */
+  constructor(
+    size: number,
+    hash: (name: string) => number,
+    claims: readonly NumberClaim[],
+    isReserved: (number: number) => boolean = () => false,
+  ) {
+    this.#isReserved = isReserved;
     this.#size = size;
     this.#hash = hash;
     for (const claim of claims) if (claim.stored !== undefined && claim.stored < size) this.#take(claim, claim.stored);
@@ -40,7 +50,7 @@ export class Numbers {
 
   #take({ name, scopes }: NumberClaim, number: number): boolean {
     const taken = scopes.map((scope) => getOrCreate(this.#taken, scope, () => new Set<number>()));
-    if (taken.some((numbers) => numbers.has(number))) return false;
+    if (taken.some((numbers) => numbers.has(number)) || this.#isReserved(number)) return false;
     for (const numbers of taken) numbers.add(number);
     this.#given.set(name, number);
     return true;

@@ -15,6 +15,7 @@ import {
 import { nameHash } from '../../model/name-hash.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
+import { vpcClassNamed } from '../../model/vpc-claims.ts';
 import { type Address, type Family, formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { addressesOf, ipPhase } from '../addressing/ip.ts';
@@ -191,7 +192,7 @@ export function answeringGateway(
 function isWithdrawn(world: World<Inputs>, name: string): boolean {
   const part = world.get('Gateway', name)?.part;
   const granted = part && world.get('VpcClaim', part.claim)?.granted;
-  const offer = granted && world.get('VpcClass', granted.class);
+  const offer = granted && world.derive(vpcClassNamed, granted.class);
   return offer !== undefined && offer.spec.gateway === undefined;
 }
 

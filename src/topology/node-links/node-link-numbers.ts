@@ -4,12 +4,14 @@ import { createHash } from 'node:crypto';
 import type { VpcSpec } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfVpc, migratingIPs, subnetsOfVpc } from '../../model/indexes.ts';
+import type { Meta } from '../../model/meta.ts';
 import { gatewayLinkName, serviceLinkName } from '../../model/port-names.ts';
 import { byAge } from '../../model/precedence.ts';
 import { entriesOf, serviceLists } from '../../model/service-entries.ts';
-import { vpcsByLink } from '../../model/tenant-indexes.ts';
+import { byShard } from '../../model/shards.ts';
+import { vpcsByLinkName, vpcsByLinkNumber } from '../../model/tenant-indexes.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { numbersOf } from '../claims/numbers.ts';
+import { type NumberClaim, Numbers } from '../claims/numbers.ts';
 
 /** How many veth pairs fit into their network: a /30 each. */
 export const mostVeths = 4096;
@@ -28,40 +30,86 @@ export const listsOwnServices = (spec: VpcSpec): boolean =>
 export const nodeGatewaysOf = (world: World<Inputs>, vpc: string): readonly string[] =>
   world.list(gatewaysOfVpc, vpc).filter((name) => world.get('Gateway', name)?.spec.external.nodeAddress);
 
-/** The links of these Gateways. An agent knows only those in the Vpc's status. */
-const gatewayLinkClaims: Derivation<Inputs, Parameters<typeof numbersOf>[2]> = {
-  name: 'gatewayLinkClaims',
+/** A link that needs a number. */
+interface LinkClaim extends NumberClaim {
+  /** Node links choose first, then service links, then the links of Gateways. */
+  readonly rank: number;
+  /** Of its Vpc. Among links of one rank, those of older Vpcs choose first. */
+  readonly meta: Meta;
+}
+
+const inOrder = (claims: readonly LinkClaim[]): readonly LinkClaim[] =>
+  claims.toSorted((a, b) => a.rank - b.rank || byAge(a, b));
+
+/** The links of a Vpc and of its Gateways. An agent knows only the Gateways in the Vpc's status. */
+const linkClaims: Derivation<Inputs, readonly LinkClaim[]> = {
+  name: 'linkClaims',
   compute(world, vpc) {
-    const stored = new Map(world.get('Vpc', vpc)?.nodeGateways?.map(({ name, link }) => [name, link]));
-    const names = new Set([...stored.keys(), ...nodeGatewaysOf(world, vpc)]);
-    return [...names].map((name) => ({ meta: { name: gatewayLinkName(name) }, link: stored.get(name) }));
+    const { meta, spec, link, serviceLink, nodeGateways } = world.get('Vpc', vpc)!;
+    const claim = (rank: number, name: string, stored: number | undefined): LinkClaim => ({
+      rank,
+      meta,
+      name,
+      stored,
+      scopes: [''],
+    });
+    const ofGateways = new Map(nodeGateways?.map((gateway) => [gateway.name, gateway.link]));
+    const gateways = new Set([...ofGateways.keys(), ...nodeGatewaysOf(world, vpc)]);
+    const hasServiceLink = listsOwnServices(spec) || world.derive(migratesMachines, vpc);
+    return [
+      claim(0, vpc, link),
+      ...(hasServiceLink ? [claim(1, serviceLinkName(vpc), serviceLink)] : []),
+      ...[...gateways].map((name) => claim(2, gatewayLinkName(name), ofGateways.get(name))),
+    ];
   },
 };
 
-const nodeLinkNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
-  name: 'nodeLinkNumbers',
+const claimsOfVpcs = (world: World<Inputs>, vpcs: readonly string[]): readonly LinkClaim[] =>
+  inOrder(vpcs.flatMap((vpc) => world.derive(linkClaims, vpc)));
+
+/** The link that has stored a number. If several have, as after a partial restore, the first one keeps it. */
+const holderOf = (world: World<Inputs>, number: number): string | undefined =>
+  claimsOfVpcs(world, world.list(vpcsByLinkNumber, String(number))).find(({ stored }) => stored === number)?.name;
+
+/** The number that a link has stored and keeps. */
+const keptNumber: Derivation<Inputs, number | undefined> = {
+  name: 'keptLinkNumber',
+  compute: (world, link) =>
+    claimsOfVpcs(world, world.list(vpcsByLinkName, link)).findLast(
+      ({ name, stored }) =>
+        name === link && stored !== undefined && stored < mostVeths && holderOf(world, stored) === link,
+    )?.stored,
+};
+
+const unnumberedOfVpc: Derivation<Inputs, readonly LinkClaim[]> = {
+  name: 'unnumberedLinksOfVpc',
+  compute: (world, vpc) =>
+    world.derive(linkClaims, vpc).filter(({ name }) => world.derive(keptNumber, name) === undefined),
+};
+
+const unnumberedLinks = byShard('Vpc', 'unnumberedLinks', (world: World<Inputs>, vpcs) =>
+  vpcs.flatMap((vpc) => world.derive(unnumberedOfVpc, vpc)),
+);
+
+/** The numbers of the links that keep none. */
+const newNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
+  name: 'newLinkNumbers',
+  isKept: true,
   compute(world) {
-    const vpcs = world
-      .all('Vpc')
-      .flatMap((name) => world.get('Vpc', name) ?? [])
-      .sort(byAge);
-    return numbersOf(mostVeths, (name) => createHash('sha256').update(name).digest().readUInt32BE(0), [
-      ...vpcs,
-      ...vpcs
-        .filter(({ meta, spec }) => listsOwnServices(spec) || world.derive(migratesMachines, meta.name))
-        .map(({ meta, serviceLink }) => ({ meta: { name: serviceLinkName(meta.name) }, link: serviceLink })),
-      ...vpcs.flatMap(({ meta }) => world.derive(gatewayLinkClaims, meta.name)),
-    ]);
+    const hash = (name: string): number => createHash('sha256').update(name).digest().readUInt32BE(0);
+    const numbers = new Numbers(mostVeths, hash, [], (number) => holderOf(world, number) !== undefined);
+    const given = new Map<string, number>();
+    for (const claim of inOrder(world.derive(unnumberedLinks, '').flat())) {
+      const number = numbers.of(claim);
+      if (number === undefined) break;
+      given.set(claim.name, number);
+    }
+    return given;
   },
 };
 
 /** The number of a Vpc's node link, or of a service link or a Gateway's link by its name; `undefined` if none is left. */
 export const nodeLinkNumber: Derivation<Inputs, number | undefined> = {
   name: 'nodeLinkNumber',
-  compute(world, name) {
-    // Vpcs choose first, so only another Vpc can take a stored number away.
-    const stored = world.get('Vpc', name)?.link;
-    if (stored !== undefined && stored < mostVeths && world.count(vpcsByLink, String(stored)) === 1) return stored;
-    return world.derive(nodeLinkNumbers, '').get(name);
-  },
+  compute: (world, name) => world.derive(keptNumber, name) ?? world.derive(newNumbers, '').get(name),
 };

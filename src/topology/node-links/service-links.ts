@@ -10,6 +10,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import { hasFeature } from '../../model/role.ts';
 import { entriesOf } from '../../model/service-entries.ts';
+import { byShard } from '../../model/shards.ts';
 import { vpcsWith } from '../../model/tenant-indexes.ts';
 import { type Address, bothFamilies, type Family, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
@@ -88,11 +89,15 @@ export const storedNodeNumber: Derivation<Inputs, number | undefined> = {
   compute: (world, node) => world.get('NodeNetwork', node)?.serviceLink,
 };
 
+const vpcsWithServiceLink = byShard('Vpc', 'vpcsWithServiceLink', (world: World<Inputs>, vpcs) =>
+  vpcs.filter((vpc) => world.derive(hasServiceLink, vpc)),
+);
+
 /** The number of each node, the same on all service links; none while no Vpc has one. */
 export const nodeNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
   name: 'nodeNumbers',
   compute(world) {
-    const vpcs = world.all('Vpc').filter((vpc) => world.derive(hasServiceLink, vpc));
+    const vpcs = world.derive(vpcsWithServiceLink, '').flat().sort();
     // A migration must not cost a status write for every node.
     const nodes = vpcs.some((vpc) => listsServices(world, vpc))
       ? world.all('NodeNetwork')

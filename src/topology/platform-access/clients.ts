@@ -6,6 +6,7 @@ import { ipsOfShare } from '../../model/indexes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import { platformClientSet, podSetKey } from '../../model/policies/pod-sets.ts';
 import { compare, distinct } from '../../model/precedence.ts';
+import { byShard } from '../../model/shards.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { ipPhase, presentPodKey } from '../addressing/ip.ts';
 import { selectedNamespaces } from '../subnets/selected-namespaces.ts';
@@ -27,10 +28,20 @@ export const clientSets: Derivation<Inputs, readonly string[]> = {
   compute: (world, vpc) => distinct(world.derive(clientEntries, vpc).map(platformClientSet).map(podSetKey)),
 };
 
+const combinationsOfShards = byShard('Vpc', 'platformSetCombinations', (world: World<Inputs>, vpcs) =>
+  distinct(vpcs.map((vpc) => world.derive(clientSets, vpc).join(' '))).filter((sets) => sets !== ''),
+);
+
+/** The different lists of sets that Vpcs have, each with spaces between its keys. */
+const allCombinations: Derivation<Inputs, readonly string[]> = {
+  name: 'allPlatformSetCombinations',
+  compute: (world) => distinct(world.derive(combinationsOfShards, '').flat()),
+};
+
 /** The sets of clients of all Vpcs. */
 const allClientSets: Derivation<Inputs, readonly string[]> = {
   name: 'allPlatformClientSets',
-  compute: (world) => distinct(world.derive(platformVpcs, '').flatMap((vpc) => world.derive(clientSets, vpc))),
+  compute: (world) => distinct(world.derive(allCombinations, '').flatMap((sets) => sets.split(' '))),
 };
 
 /** The sets of clients that may have pods of a namespace. */
@@ -117,7 +128,8 @@ export function clientNodesOf(world: World<Inputs>, vpc: string): ClientNodes {
 /** The nodes that have a platform router: those that serve clients of any Vpc. */
 export const routerNodes: Derivation<Inputs, readonly string[]> = {
   name: 'platformRouterNodes',
-  compute: (world) => distinct(world.derive(platformVpcs, '').flatMap((vpc) => clientNodesOf(world, vpc).served)),
+  compute: (world) =>
+    distinct(world.derive(allCombinations, '').flatMap((sets) => world.derive(nodesOfSets, sets).served)),
 };
 
 /** Whether a node has a platform router. */

@@ -7,6 +7,8 @@ import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc, vpcsWithPlatformAccess } from '../../model/indexes.ts';
 import { northboundFeatures } from '../../model/ovn-facts.ts';
+import { byShard } from '../../model/shards.ts';
+import { subnetRanges } from '../../model/tenant-indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Cidr, formatCidr, isInRanges, isWithin, overlaps, parseCidrs } from '../../net/cidr.ts';
 import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
@@ -44,23 +46,17 @@ export const subnetRangesOf: Derivation<Inputs, readonly Cidr[]> = {
   compute: (world, vpc) => world.list(subnetsOfVpc, vpc).flatMap((name) => world.derive(rangesInEffect, name)),
 };
 
-/** For each range that is not unique, as `subnet cidr`: one other Subnet that overlaps it. */
-const overlappingSubnets: Derivation<Inputs, ReadonlyMap<string, string>> = {
+/** Of the Subnets that overlap a range, the one with the widest range and the last one by address. Empty if the range is unique. */
+const overlappingSubnets: Derivation<Inputs, readonly string[], [range: string]> = {
   name: 'overlappingSubnets',
-  compute(world) {
-    const all = world
-      .all('Subnet')
+  compute(world, text) {
+    const [range] = parseCidrs([text]);
+    const all = subnetRanges
+      .near(world, [range!])
       .flatMap((subnet) => world.derive(rangesInEffect, subnet).map((cidr) => ({ ...cidr, subnet })))
-      .sort((a, b) => a.family.localeCompare(b.family) || Number(a.first - b.first) || a.prefix - b.prefix);
-    const found = new Map<string, string>();
-    let outer: (typeof all)[number] | undefined;
-    for (const each of all) {
-      if (outer && overlaps(outer, each)) {
-        found.set(`${each.subnet} ${formatCidr(each)}`, outer.subnet);
-        found.set(`${outer.subnet} ${formatCidr(outer)}`, each.subnet);
-      } else outer = each;
-    }
-    return found;
+      .filter((each) => overlaps(each, range!))
+      .sort((a, b) => Number(a.first - b.first) || a.prefix - b.prefix);
+    return all.length < 2 ? [] : [all[0]!.subnet, all.at(-1)!.subnet];
   },
 };
 
@@ -87,7 +83,8 @@ const installationObstacle: Derivation<Inputs, Finding | undefined> = {
 function overlapOf(world: World<Inputs>, subnet: string, range: Cidr): string | undefined {
   const text = formatCidr(range);
   const wants = claimsOf('platform', [text], '');
-  const other = world.derive(overlappingSubnets, '').get(`${subnet} ${text}`);
+  const [widest, last] = world.derive(overlappingSubnets, text);
+  const other = widest === subnet ? last : widest;
   if (other !== undefined) return `${text} overlaps Subnet ${other}.`;
   const clash =
     firstClash(world, { kind: 'PlatformLink', router: { vpc: defaultName, wants }, nodes: wants }) ??
@@ -151,10 +148,15 @@ export const platformVpcs: Derivation<Inputs, readonly string[]> = {
   compute: (world) => world.list(vpcsWithPlatformAccess, '').filter((vpc) => world.derive(hasPlatformAccess, vpc)),
 };
 
+/** The ranges of all these Vpcs. */
+export const allPlatformRanges = byShard('Vpc', 'allPlatformRanges', (world: World<Inputs>, vpcs) =>
+  vpcs.flatMap((vpc) => world.derive(platformRanges, vpc)),
+);
+
 /** Whether any Vpc has platform access. */
 export const usesPlatformAccess: Derivation<Inputs, boolean> = {
   name: 'usesPlatformAccess',
-  compute: (world) => world.derive(platformVpcs, '').length > 0,
+  compute: (world) => world.derive(allPlatformRanges, '').some((ranges) => ranges.length > 0),
 };
 
 /** The Vpc to which the default Vpc routes an address. */

@@ -5,7 +5,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { compare } from '../../model/precedence.ts';
-import { byService, entriesOf } from '../../model/service-shards.ts';
+import { byService, entriesOf } from '../../model/shards.ts';
 import { type Address, bitsOf, parseAddress } from '../../net/address.ts';
 import { type Cidr, contains, formatCidr, networkOfOne, overlaps, parseCidrs, without } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';

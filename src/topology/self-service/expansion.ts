@@ -16,7 +16,7 @@ import type { Meta } from '../../model/meta.ts';
 import { keyOf } from '../../model/meta.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import type { PartKind } from '../../model/vpc-claims.ts';
-import { partName, subnetEntries } from '../../model/vpc-claims.ts';
+import { partName, subnetEntries, vpcClassNamed } from '../../model/vpc-claims.ts';
 import { isWithin } from '../../net/cidr.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -48,7 +48,7 @@ export const expansionOf: Derivation<Inputs, readonly ClaimPart[]> = {
     if (!claim?.granted) return [];
     const { meta, granted } = claim;
     const peerings = agreedPeers(world, claim).map((other) => peeringOf(meta, other.meta));
-    const offer = world.get('VpcClass', granted.class)?.spec;
+    const offer = world.derive(vpcClassNamed, granted.class)?.spec;
     if (!offer) return peerings;
     const name = partName(meta);
     const part = (kind: PartKind, own: string, spec: object): ClaimPart => ({

@@ -8,9 +8,9 @@ import { byAge } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { askedBy, requestOfClaim, undecidedClaims } from '../../model/vpc-claims.ts';
 import { type Family, formatAddress } from '../../net/address.ts';
-import { type Cidr, formatCidr, gaps, isInRanges, outermost, overlaps, type Range, without } from '../../net/cidr.ts';
+import { type Cidr, formatCidr, gaps, isInRanges, overlaps, type Range, without } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { classRanges, parseCidrs, supplyOf, takenRanges } from './holdings.ts';
+import { freeBlocks, parseCidrs, supplyOf } from './holdings.ts';
 import { type ClaimRequest, claimRequest } from './requests.ts';
 import { resized, type WantedRange } from './wanted-ranges.ts';
 
@@ -26,13 +26,6 @@ function minus(free: FreeBlocks, taken: readonly Range[]): FreeBlocks {
   return rest;
 }
 
-/** What is free in the ranges of all classes. */
-export const freeBlocks: Derivation<Inputs, FreeBlocks> = {
-  name: 'freeBlocks',
-  compute: (world) =>
-    outermost(world.derive(classRanges, '')).flatMap((block) => without(block, world.derive(takenRanges, ''))),
-};
-
 /** The largest free network of a family in the ranges of a class. */
 export function largestFree(free: FreeBlocks, spec: VpcClassSpec, family: Family): Cidr | undefined {
   let largest: Cidr | undefined;
@@ -47,7 +40,7 @@ export function largestFree(free: FreeBlocks, spec: VpcClassSpec, family: Family
 /** The start of the largest free block, which leaves the most room to grow. Released ranges come last, so that a restore finds them free. */
 function choose(
   free: FreeBlocks,
-  { meta, spec, released }: Inputs['VpcClass'],
+  { meta, spec, released = [] }: Inputs['VpcClass'],
   { family, prefix }: WantedRange,
 ): Cidr | Finding {
   const largest = largestFree(free, spec, family);

@@ -4,9 +4,21 @@ import type { VpcClassSpec } from '../../api/generated/types.ts';
 import { wouldCut } from '../../model/addressing/host-networks.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { ipsOfSubnet } from '../../model/indexes.ts';
+import { bitsOfLevel } from '../../model/range-index.ts';
 import { otherPluginCidrs } from '../../model/role.ts';
-import { grantsOfClass, grantsOfNamespace, partKinds, partName, partsOfKind } from '../../model/vpc-claims.ts';
-import { type Cidr, gaps, overlaps, parseCidrs, type Range } from '../../net/cidr.ts';
+import { claimRanges, subnetRanges } from '../../model/tenant-indexes.ts';
+import { grantsOfNamespace, partKinds, partName, partsOfKind, vpcClassNamed } from '../../model/vpc-claims.ts';
+import {
+  type Cidr,
+  formatCidr,
+  gaps,
+  outermost,
+  overlaps,
+  parseCidr,
+  parseCidrs,
+  type Range,
+  without,
+} from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { keepsSubnet } from '../addressing/ip-findings.ts';
@@ -83,27 +95,61 @@ const ungrantedRanges: Derivation<Inputs, readonly Range[]> = {
   },
 };
 
-/** All that automatic ranges avoid. */
-export const takenRanges: Derivation<Inputs, readonly Range[]> = {
-  name: 'takenRanges',
+/** What automatic ranges avoid besides Subnets and claims. */
+const reservedRanges: Derivation<Inputs, readonly Range[]> = {
+  name: 'reservedRanges',
   compute(world) {
     const supplies = world.derive(classRanges, '');
     const hosts = world
       .derive(usedNetworks, '')
       .filter((network) => supplies.some((supply) => wouldCut(supply, network)));
-    return [
-      ...world.derive(clusterRanges, ''),
-      ...hosts.map(({ range }) => range),
-      ...world.all('Subnet').flatMap((name) => world.derive(ungrantedRanges, name)),
-      ...world.list(grantsOfClass, '').flatMap((key) => world.derive(grantedRanges, key)),
-    ].filter((range) => supplies.some((supply) => overlaps(supply, range)));
+    return [...world.derive(clusterRanges, ''), ...hosts.map(({ range }) => range)].filter((range) =>
+      supplies.some((supply) => overlaps(supply, range)),
+    );
   },
+};
+
+/** Whether a network has so many Subnets and claims that its halves are derived one by one. */
+const isCrowded: Derivation<Inputs, boolean, [network: string]> = {
+  name: 'isCrowded',
+  compute(world, text) {
+    const network = parseCidr(text)!;
+    return (
+      network.first < network.last && subnetRanges.countIn(world, network) + claimRanges.countIn(world, network) > 16
+    );
+  },
+};
+
+/** What is free in a network. A new range changes only the few networks that contain it. */
+const freeBlocksIn: Derivation<Inputs, readonly Cidr[], [network: string]> = {
+  name: 'freeBlocksIn',
+  compute(world, text) {
+    const network = parseCidr(text)!;
+    if (network.prefix % bitsOfLevel === 0 && !world.derive(isCrowded, text))
+      return without(network, [
+        ...world.derive(reservedRanges, ''),
+        ...subnetRanges.near(world, [network]).flatMap((name) => world.derive(ungrantedRanges, name)),
+        ...claimRanges.near(world, [network]).flatMap((key) => world.derive(grantedRanges, key)),
+      ]);
+    const [prefix, middle] = [network.prefix + 1, (network.first + network.last) / 2n];
+    const [lower, upper] = [{ last: middle }, { first: middle + 1n }].map((half) =>
+      world.derive(freeBlocksIn, formatCidr({ ...network, ...half, prefix })),
+    );
+    return lower![0]?.prefix === prefix && upper![0]?.prefix === prefix ? [network] : lower!.concat(upper!);
+  },
+};
+
+/** What is free in the ranges of all classes. Each network is as large as its position allows. */
+export const freeBlocks: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'freeBlocks',
+  compute: (world) =>
+    outermost(world.derive(classRanges, '')).flatMap((supply) => world.derive(freeBlocksIn, formatCidr(supply))),
 };
 
 /** The networks from which any class takes automatic ranges. */
 export const classRanges: Derivation<Inputs, readonly Cidr[]> = {
   name: 'rangesOfClasses',
-  compute: (world) => world.all('VpcClass').flatMap((name) => supplyOf(world.get('VpcClass', name)!.spec)),
+  compute: (world) => world.all('VpcClass').flatMap((name) => supplyOf(world.derive(vpcClassNamed, name)!.spec)),
 };
 
 /** The networks from which a class takes automatic ranges. */

@@ -7,7 +7,14 @@ import { keyOf } from '../../model/meta.ts';
 import { refusalOf } from '../../model/role-refusals.ts';
 import { selectorFields } from '../../model/service-entries.ts';
 import { type Finding, notInstalled } from '../../model/verdict.ts';
-import { isUndecided, type PartKind, partName, subnetEntries } from '../../model/vpc-claims.ts';
+import {
+  type ClassOffer,
+  isUndecided,
+  type PartKind,
+  partName,
+  subnetEntries,
+  vpcClassNamed,
+} from '../../model/vpc-claims.ts';
 import { type Cidr, formatCidr, overlaps } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../join-network/join-network.ts';
@@ -46,7 +53,7 @@ export function classFinding(world: World<Inputs>, { meta, granted }: Claim): Fi
       reason: 'NoClass',
       message: `Namespace ${meta.namespace} has no label ${classLabel}, so its pods use the cluster's Subnets. Ask the network admin for a class.`,
     };
-  const own = world.get('VpcClass', name);
+  const own = world.derive(vpcClassNamed, name);
   if (!own) return missingClass(name);
   if (refusalOf(world, 'VpcClass', own))
     return {
@@ -72,7 +79,7 @@ export const claimRequest: Derivation<Inputs, ClaimRequest | Finding | undefined
     const lack = configOf(world) ? (refusalOf(world, 'VpcClaim', claim) ?? classFinding(world, claim)) : notInstalled;
     if (lack) return lack;
     const { meta, spec } = claim;
-    const vpcClass = world.get('VpcClass', classNameOf(world, meta.namespace)!)!;
+    const vpcClass = world.derive(vpcClassNamed, classNameOf(world, meta.namespace)!)!;
     const holdings = world.derive(holdingsOf, meta.namespace);
     const entries = subnetEntries(spec, vpcClass.spec);
     const subnets: WantedSubnet[] = [];
@@ -123,13 +130,13 @@ function nameFinding(world: World<Inputs>, { meta }: Claim, entries: readonly Vp
 
 /** What a granted claim uses, although its class has stopped offering it. */
 export function withdrawnFeature(world: World<Inputs>, claim: Claim): Finding | undefined {
-  const vpcClass = claim.granted && !isUndecided(claim) ? world.get('VpcClass', claim.granted.class) : undefined;
+  const vpcClass = claim.granted && !isUndecided(claim) ? world.derive(vpcClassNamed, claim.granted.class) : undefined;
   return vpcClass && featureFinding(claim, vpcClass, subnetEntries(claim.spec, vpcClass.spec));
 }
 
 function featureFinding(
   { spec }: Claim,
-  { meta, spec: offer }: Inputs['VpcClass'],
+  { meta, spec: offer }: ClassOffer,
   entries: readonly VpcClaimSubnet[],
 ): Finding | undefined {
   const refused = (text: string): Finding => ({ reason: 'RefNotPermitted', message: `VpcClass ${meta.name} ${text}.` });

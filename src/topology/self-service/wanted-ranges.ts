@@ -3,10 +3,11 @@
 import type { VpcClaimSubnet, VpcClassSpec } from '../../api/generated/types.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { Finding } from '../../model/verdict.ts';
+import type { ClassOffer } from '../../model/vpc-claims.ts';
 import { type Family, formatAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, isWithin, overlaps, parseCidr, type Range } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { heldOnNodes } from '../claims/held.ts';
+import { heldOnNodes, platformClaimsNear } from '../claims/held.ts';
 import { hostNetworkOverlap } from '../host/host-networks.ts';
 import { classRanges, clusterRanges, parseCidrs } from './holdings.ts';
 
@@ -69,7 +70,7 @@ export function movedRange(name: string, wanted: readonly WantedRange[], held: r
 /** Why a class does not permit a range. What a Subnet holds stays permitted. */
 export function forbiddenRange(
   world: World<Inputs>,
-  { meta, spec }: Inputs['VpcClass'],
+  { meta, spec }: ClassOffer,
   { cidr, held, isOwn }: WantedRange,
 ): Finding | undefined {
   if (!cidr || cidr.prefix === held?.prefix) return undefined;
@@ -89,8 +90,9 @@ export function forbiddenRange(
       `VpcClass ${meta.name} permits own ranges only in ${spec.ownRanges.join(', ')}. Choose one there, or remove cidrs.`,
     );
   const outside = spec.gateway && world.get('Subnet', spec.gateway.external.subnet ?? '')?.spec.cidrs;
-  const routed = (['overlay', 'physical', 'platform'] as const)
+  const routed = (['overlay', 'physical'] as const)
     .flatMap((use) => world.derive(heldOnNodes, use))
+    .concat(platformClaimsNear(world, [cidr]))
     .map(({ range }) => range);
   const reserved = [
     ...world.derive(clusterRanges, ''),

@@ -2,6 +2,7 @@
  * The Services whose endpoints no node needs, because OVN chooses among them. In a large cluster the controller labels them, Kubernetes copies
  * the label to their EndpointSlices, and agents watch only the other slices.
  */
+
 import { balancedLabel } from '../../api/group.ts';
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
@@ -10,6 +11,7 @@ import { slicesOfService } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { labelOf } from '../../model/kubernetes/selector.ts';
 import { keyOf } from '../../model/meta.ts';
+import { vpcsWith } from '../../model/tenant-indexes.ts';
 import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../join-network/join-network.ts';
@@ -38,7 +40,7 @@ const sharedServices: Derivation<Inputs, ReadonlySet<string>> = {
   compute(world) {
     const lists = [
       configOf(world)?.spec.clusterServices,
-      ...world.all('Vpc').map((vpc) => world.get('Vpc', vpc)?.spec.clusterServices),
+      ...world.list(vpcsWith, 'clusterServices').map((vpc) => world.get('Vpc', vpc)?.spec.clusterServices),
     ];
     return new Set([dnsService(world), ...lists.flatMap((list) => list ?? []).map(keyOf)]);
   },

@@ -2,6 +2,7 @@
  * Node ports and host ports as pods use them under the strict verdict. OVN translates them on the client's own switch, like a ClusterIP. So the
  * policies of both ends see the two pods, and no node applies SNAT. A private Vpc has the node ports of the Services that it exposes.
  */
+
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { hasNewBehavior } from '../../model/compatibility.ts';
 import type { Inputs } from '../../model/facts.ts';
@@ -9,6 +10,7 @@ import { claimedAddresses, servicesByNodePort } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { ownNodes } from '../../model/own-nodes.ts';
 import { byAge } from '../../model/precedence.ts';
+import { vpcsWith } from '../../model/tenant-indexes.ts';
 import { type Family, familyOf, parseAddress } from '../../net/address.ts';
 import { isInRanges } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -172,7 +174,7 @@ export const hasOwnNodeEntryPoints: Derivation<Inputs, boolean> = {
 
 const isAnyExposing: Derivation<Inputs, boolean> = {
   name: 'isAnyVpcExposing',
-  compute: (world) => world.all('Vpc').some((vpc) => exposesServices(world, vpc)),
+  compute: (world) => world.list(vpcsWith, 'exposedServices').some((vpc) => exposesServices(world, vpc)),
 };
 
 /** The first InternalIP of a node in a family. */

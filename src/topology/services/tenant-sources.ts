@@ -7,6 +7,7 @@
 import { hasNewBehavior } from '../../model/compatibility.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { hasFeature } from '../../model/role.ts';
+import { byShard } from '../../model/shards.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { type Cidr, contains, overlaps, parseCidrs } from '../../net/cidr.ts';
 import { internalRanges, tenantSourceRanges } from '../../net/internal-ranges.ts';
@@ -16,15 +17,17 @@ import { usedNetworks } from '../host/host-networks.ts';
 import { attachedVpcs, configOf, isAttachedToNodes, joinCidrsOf } from '../join-network/join-network.ts';
 import { offeredBy } from './offers-in-status.ts';
 
+const hasTenants = byShard('Vpc', 'hasTenants', (world: World<Inputs>, vpcs) =>
+  vpcs.some((vpc) => !world.derive(isAttachedToNodes, vpc) || world.get('Vpc', vpc)?.nodeGateways?.length),
+);
+
 /** Whether nodes forward the pods of private Vpcs to the external addresses of Services. */
 export const servesTenants: Derivation<Inputs, boolean> = {
   name: 'servesTenants',
   compute: (world) =>
     hasNewBehavior(world, 'publicServices') &&
     hasFeature(world, 'serviceProxy') &&
-    world
-      .all('Vpc')
-      .some((vpc) => !world.derive(isAttachedToNodes, vpc) || world.get('Vpc', vpc)?.nodeGateways?.length),
+    world.derive(hasTenants, '').includes(true),
 };
 
 const avoiding = (ranges: readonly Cidr[], used: readonly Cidr[]): readonly Cidr[] =>

@@ -6,7 +6,14 @@ import type { Inputs } from '../../model/facts.ts';
 import { hasRequirements, selects } from '../../model/kubernetes/selector.ts';
 import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
-import { claimsOfNamespace, grantsOfNamespace, partName, partsOfKind, subnetEntries } from '../../model/vpc-claims.ts';
+import {
+  claimsOfNamespace,
+  grantsOfNamespace,
+  partName,
+  partsOfKind,
+  subnetEntries,
+  vpcClassNamed,
+} from '../../model/vpc-claims.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { subnetNetwork } from './subnets.ts';
@@ -28,7 +35,7 @@ export const isFenced: Derivation<Inputs, boolean, [namespace: string]> = {
   compute(world, namespace) {
     if (!hasFeature(world, 'claimedMainInterface')) return false;
     const name = classNameOf(world, namespace);
-    if (name !== undefined && world.get('VpcClass', name)?.spec.interfaces !== 'Additional') return true;
+    if (name !== undefined && world.derive(vpcClassNamed, name)?.spec.interfaces !== 'Additional') return true;
     return world
       .list(partsOfKind('Subnet'), namespace)
       .some((subnet) => world.get('Subnet', subnet)?.spec.namespaceSelector);
@@ -41,7 +48,7 @@ export const servingClaim: Derivation<Inputs, string | undefined, [namespace: st
   compute: (world, namespace) =>
     world.list(grantsOfNamespace, namespace).find((key) => {
       const granted = world.get('VpcClaim', key)!.granted!;
-      const own = world.get('VpcClass', granted.class);
+      const own = world.derive(vpcClassNamed, granted.class);
       return !own || subnetEntries(granted, own.spec).some(({ podSelector }) => podSelector);
     }),
 };
@@ -75,7 +82,7 @@ export function claimedSubnets(
   const key = world.derive(claimOfPods, namespace);
   const claim = key === undefined ? undefined : world.get('VpcClaim', key);
   const className = claim?.granted?.class ?? classNameOf(world, namespace);
-  const vpcClass = className === undefined ? undefined : world.get('VpcClass', className);
+  const vpcClass = className === undefined ? undefined : world.derive(vpcClassNamed, className);
   if (className !== undefined && !vpcClass) return missingClass(className);
   if (!claim || !vpcClass) {
     const has = vpcClass ? `VpcClass ${className}` : 'the Subnets of a deleted claim';

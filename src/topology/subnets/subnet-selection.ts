@@ -8,8 +8,9 @@ import { defaultSubnetLabel, namespaceNameLabel, systemNamespace } from '../../a
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsByTerm } from '../../model/indexes.ts';
 import { hasRequirements, labelTerms, selects } from '../../model/kubernetes/selector.ts';
-import { byAge } from '../../model/precedence.ts';
+import { byAge, compare } from '../../model/precedence.ts';
 import { hasFeature } from '../../model/role.ts';
+import { byShard } from '../../model/shards.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -201,29 +202,48 @@ const usesDefault: Derivation<Inputs, boolean> = {
       ),
 };
 
-/** For status: how many namespaces a Subnet serves, and those where a Subnet of another Vpc goes first. */
-export const servedNamespaces: Derivation<
-  Inputs,
-  { readonly serving: number; readonly shadowed: readonly { readonly namespace: string; readonly by: string }[] }
-> = {
+/** How many namespaces a Subnet serves, and those where a Subnet of another Vpc goes first. */
+interface Served {
+  readonly serving: number;
+  readonly shadowed: readonly { readonly namespace: string; readonly by: string }[];
+}
+
+function servedAmong(world: World<Inputs>, namespaces: readonly string[], name: string): Served {
+  if (namespaces.length === 0) return { serving: 0, shadowed: [] };
+  const subnet = world.get('Subnet', name);
+  let serving = 0;
+  const shadowed: { namespace: string; by: string }[] = [];
+  for (const namespace of namespaces) {
+    if (
+      subnet?.spec.default
+        ? !world.derive(usesDefault, namespace) || !world.derive(defaultSubnets, '').includes(name)
+        : !world.derive(servingNamespace, namespace).includes(name)
+    )
+      continue;
+    const [first] = world.derive(servingNamespace, namespace);
+    const by = first === undefined || world.get('Subnet', first)?.spec.vpc === subnet?.spec.vpc ? undefined : first;
+    if (by === undefined) serving++;
+    else shadowed.push({ namespace, by });
+  }
+  return { serving, shadowed };
+}
+
+const servedByDefault = byShard('Namespace', 'servedByDefault', servedAmong);
+
+/** For the status of a Subnet. */
+export const servedNamespaces: Derivation<Inputs, Served> = {
   name: 'servedNamespaces',
   compute(world, name) {
-    const subnet = world.get('Subnet', name);
-    let serving = 0;
-    const shadowed: { namespace: string; by: string }[] = [];
-    for (const namespace of selectedNamespaces(world, subnet?.spec.default ? {} : subnet?.spec.namespaceSelector)) {
-      const order = world.derive(servingNamespace, namespace);
-      if (
-        subnet?.spec.default
-          ? !world.derive(usesDefault, namespace) || !world.derive(defaultSubnets, '').includes(name)
-          : !order.includes(name)
-      )
-        continue;
-      const first = order[0];
-      const by = first === undefined || world.get('Subnet', first)?.spec.vpc === subnet?.spec.vpc ? undefined : first;
-      if (by === undefined) serving++;
-      else shadowed.push({ namespace, by });
-    }
-    return { serving, shadowed: shadowed.slice(0, 16) };
+    const spec = world.get('Subnet', name)?.spec;
+    const parts = spec?.default
+      ? world.derive(servedByDefault, name)
+      : [servedAmong(world, selectedNamespaces(world, spec?.namespaceSelector), name)];
+    return {
+      serving: parts.reduce((sum, { serving }) => sum + serving, 0),
+      shadowed: parts
+        .flatMap(({ shadowed }) => shadowed)
+        .sort((a, b) => compare(a.namespace, b.namespace))
+        .slice(0, 16),
+    };
   },
 };

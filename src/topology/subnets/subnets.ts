@@ -21,7 +21,14 @@ import { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import { tunnelOverhead } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { heldOnNodes, holdsInVpc, holdsRanges, otherPluginClaims, routedClaims, subnetClaims } from '../claims/held.ts';
+import {
+  holdsInVpc,
+  holdsRanges,
+  otherPluginClaims,
+  platformClaimsNear,
+  routedClaims,
+  subnetClaims,
+} from '../claims/held.ts';
 import { clashAmong, firstClash, refusalFor } from '../claims/ranges.ts';
 import type { Claim, HeldClaim } from '../claims/uses.ts';
 import { hostNetworkFinding } from '../host/host-networks.ts';
@@ -140,7 +147,10 @@ const attachedClaims = (world: World<Inputs>): readonly HeldClaim[] =>
 function newRangeFinding(world: World<Inputs>, subnet: Inputs['Subnet'], wants: readonly Claim[]): Finding | undefined {
   const { vpc } = subnet.spec;
   if (vpc === undefined && !isRouted(world, subnet)) return undefined;
-  const ofPlatform = world.derive(heldOnNodes, 'platform').filter((held) => held.vpc !== vpc);
+  const ofPlatform = platformClaimsNear(
+    world,
+    wants.map(({ range }) => range),
+  ).filter((held) => held.vpc !== vpc);
   const clash = refusalFor(clashAmong(wants, [...otherPluginClaims(world), ...ofPlatform]));
   if (clash) return clash;
   if (vpc === undefined) return newRoutedFinding(world, wants, attachedClaims(world));
@@ -412,6 +422,11 @@ function mtuOf(world: World<Inputs>, subnet: Inputs['Subnet']): number {
   if (subnet.spec.mtu !== undefined) return subnet.spec.mtu;
   if (hasPhysicalPorts(subnet))
     return world.get('ProviderNetwork', subnet.spec.physical?.providerNetwork ?? '')?.spec.mtu ?? ethernetMtu;
+  return usualMtu(world);
+}
+
+/** The MTU of the overlay Subnets that have none in their spec. */
+export function usualMtu(world: World<Inputs>): number {
   const config = configOf(world)?.spec;
   const configured = config?.mtu === undefined ? [] : [config.mtu - tunnelOverhead[config.encapsulation].ipv4];
   const rooms = [...configured, ...[world.derive(tunnelMtu, '')].filter((room) => room !== undefined)];

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { indexes } from '../../../src/model/indexes.ts';
 import { keyOf } from '../../../src/model/meta.ts';
-import { membersOnlyIn } from '../../../src/model/service-shards.ts';
+import { membersOnlyIn } from '../../../src/model/shards.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { tcpEndpoints } from '../../../src/node/connections/tcp-endpoints.ts';
 import { udpEndpoints } from '../../../src/node/connections/udp-endpoints.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { kernelSelector, parseConnections, switchSelector } from '../../../src/kernel/connections.ts';
-import { membersOnlyIn } from '../../../src/model/service-shards.ts';
+import { membersOnlyIn } from '../../../src/model/shards.ts';
 import { parseCidrs } from '../../../src/net/cidr.ts';
 import {
   addressKey,

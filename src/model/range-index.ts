@@ -1,0 +1,57 @@
+/**
+ * An index that finds objects by their address ranges. It is a tree of the hexadecimal digits with which all addresses of a range begin, so a
+ * search reads the few objects near a range, however many there are elsewhere.
+ */
+import { bitsOf } from '../net/address.ts';
+import { parseRange, type Range } from '../net/cidr.ts';
+import { type Index, indexName, type Key, type World } from '../store/store.ts';
+import type { Inputs } from './facts.ts';
+import { distinct } from './precedence.ts';
+
+/** The bits of one level of the tree. */
+export const bitsOfLevel = 4;
+
+/** The nodes of the tree from its root down to the last one that has the whole range. */
+function pathTo({ family, first, last }: Range): readonly string[] {
+  const digits = bitsOf(family) / bitsOfLevel;
+  const [from, to] = [first.toString(16).padStart(digits, '0'), last.toString(16).padStart(digits, '0')];
+  const path = [`${family} `];
+  for (let at = 0; at < digits && from[at] === to[at]; at++) path.push(`${path[at]}${from[at]}`);
+  return path;
+}
+
+/** An object is listed under each node of its path, and once more under the last one with this mark. */
+const endingAt = (node: string): string => `${node}.`;
+
+export interface RangeIndex {
+  readonly index: Index<Inputs>;
+  /** The keys of all objects that overlap one of the ranges, and of some neighbours, sorted. */
+  near(world: World<Inputs>, ranges: readonly Range[]): readonly Key[];
+  /** How many objects have a range inside a network whose prefix length is a multiple of {@link bitsOfLevel}. */
+  countIn(world: World<Inputs>, network: Range): number;
+}
+
+export function rangeIndex<K extends keyof Inputs & string>(
+  kind: K,
+  rangesOf: (facts: Inputs[K]) => readonly string[],
+): RangeIndex {
+  const name = indexName(`${kind} by digits of its ranges`);
+  const values = (facts: Inputs[K]): readonly string[] =>
+    rangesOf(facts).flatMap((text) => {
+      const range = parseRange(text);
+      if (!range) return [];
+      const path = pathTo(range);
+      return [...path, endingAt(path.at(-1)!)];
+    });
+  return {
+    index: { name, kind, values },
+    near: (world, ranges) =>
+      distinct(
+        ranges
+          .map(pathTo)
+          .flatMap((path) => [...path.slice(0, -1).map(endingAt), path.at(-1)!])
+          .flatMap((value) => world.list(name, value)),
+      ),
+    countIn: (world, network) => world.count(name, pathTo(network).at(-1)!),
+  };
+}
