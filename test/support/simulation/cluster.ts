@@ -348,11 +348,12 @@ export class Cluster {
     if (!root) northbound.transact([{ op: 'insert', table: 'NB_Global', row: {} }]);
     else if (root.nb_cfg !== root.sb_cfg)
       northbound.transact([{ op: 'update', table: 'NB_Global', where: [], row: { sb_cfg: root.nb_cfg } }]);
-    for (const [uuid, row] of northbound.rows('Logical_Switch_Port')) {
-      const up = claimed.has(String(row.name));
-      const where = [['_uuid', '==', ['uuid', uuid]]];
-      if ((row.up === true) !== up)
-        northbound.transact([{ op: 'update', table: 'Logical_Switch_Port', where, row: { up } }]);
-    }
+    northbound.transact(
+      [...northbound.rows('Logical_Switch_Port')].flatMap(([uuid, row]) => {
+        const up = claimed.has(String(row.name));
+        const where = [['_uuid', '==', ['uuid', uuid]]];
+        return (row.up === true) === up ? [] : { op: 'update', table: 'Logical_Switch_Port', where, row: { up } };
+      }),
+    );
   }
 }

@@ -56,6 +56,9 @@ export function ask(time: Time, host: Host, path: string, request: unknown): Pro
   });
 }
 
+/** A file descriptor that no real file has. */
+const emptyFolder = -1;
+
 const listenersOf = new WeakMap<object, Process>();
 
 /** Leads programs with a host to it, instead of this machine. Returns the replacements of Node's modules, for {@link Time}. */
@@ -103,7 +106,11 @@ export function hostModules(
     });
     return server;
   };
-  const { readFileSync } = fs;
+  const { readFileSync, openSync, closeSync } = fs;
+  const statfs = (host: Host, path: string) => {
+    if (!host.namespaces.has(path)) throw missing(path);
+    return { type: 0x6e736673 };
+  };
   const done = async (): Promise<void> => {};
   return [
     via(child_process, 'spawn', (host, file, args) => host.spawn(time.current, file, args)),
@@ -123,18 +130,23 @@ export function hostModules(
       if (files.length > 0) return files.map((each) => each.slice(path.length + 1));
       return /^\/proc\/\d+\/fd$/.test(path) ? ['3'] : [];
     }),
-    via(files, 'readlink', async (_host, path) =>
-      path.endsWith('/ns/net') ? 'net:[1]' : `socket:[${path.split('/')[2]}]`,
+    via(files, 'readlink', async (host, path) =>
+      path.endsWith('/ns/net') ? 'net:[1]' : (host.folders.get(path) ?? `socket:[${path.split('/')[2]}]`),
     ),
     via(files, 'stat', async (host, path) => {
       if (path === '/proc/self/ns/net') return { ino: 1, dev: 4 };
       if (!host.namespaces.has(path)) throw missing(path);
       return { ino: 2, dev: 4, isSocket: () => false };
     }),
-    via(files, 'statfs', async (host, path) => {
-      if (!host.namespaces.has(path)) throw missing(path);
-      return { type: 0x6e736673 };
+    via(files, 'statfs', async (host, path) => statfs(host, path)),
+    via(fs, 'statfsSync', statfs),
+    // The folders of other namespaces have no settings.
+    via(fs, 'openSync', (host, path, flags, mode) => {
+      if (host.folders.has(path)) return emptyFolder;
+      if (String(path).startsWith(`/proc/self/fd/${emptyFolder}/`)) throw missing(path);
+      return openSync(path, flags, mode);
     }),
+    via(fs, 'closeSync', (_host, file) => file === emptyFolder || closeSync(file)),
     via(fs, 'writeFileSync', (host, path, text) => void host.files.set(path, String(text))),
     via(fs, 'watch', () => Object.assign(new EventEmitter(), { close: () => {} })),
     via(fs, 'readFileSync', (host, path, options) =>

@@ -60,6 +60,8 @@ export class Host {
   commandMs = 0.5;
   readonly address: string;
   readonly files = new Map<string, string>();
+  /** The working directories of processes that wait in another namespace, by their link in /proc. */
+  readonly folders = new Map<string, string>();
   readonly listeners = new Map<string, (socket: Duplex) => void>();
   /** Models of programs that keep running, by the name of their file. */
   readonly daemons = new Map<string, (owner: Process, args: readonly string[]) => EventEmitter>();
@@ -147,7 +149,10 @@ export class Host {
       exitCode: null as number | null,
       stdout: args.includes('monitor') ? new PassThrough() : new EventEmitter(),
       stderr: new EventEmitter(),
-      stdin: Object.assign(new EventEmitter(), { end: (input: string) => run(input) }),
+      stdin: Object.assign(new EventEmitter(), {
+        end: (input: string) => run(input),
+        destroy: () => this.folders.delete(`/proc/${pid}/cwd`),
+      }),
       kill: (signal: string) => void time.after(0.1, () => end(null, signal), owner),
     });
     const end = (status: number | null, signal: string | null): void => {
@@ -178,6 +183,8 @@ export class Host {
         owner,
       );
     };
+    const folder = args.find((arg) => arg.startsWith('--wd='));
+    if (folder) this.folders.set(`/proc/${pid}/cwd`, folder.slice('--wd='.length));
     if (args.includes('monitor')) {
       const tell = (line: string): void =>
         void time.after(0.2, () => (child.stdout as PassThrough).write(`${line}\n`), owner);
@@ -223,6 +230,11 @@ export class Host {
       if (output === undefined) throw new Failure('Unable to access interface: No such device');
       return output;
     }
+    if (file === 'unshare') {
+      const lo: Link = { name: 'lo', mac: '', mtu: 65_536, up: true, type: 'physical', cidrs: new Set() };
+      this.namespaces.set(args.at(-1)!, { links: new Map([['lo', lo]]), routes: [] });
+    }
+    if (file === 'umount') this.removeNamespace(args.at(-1)!);
     if (file === 'tc') return args.includes('-j') ? '[]' : '';
     if (file !== 'nft') return '';
     if (args[0] === '-f') {

@@ -116,7 +116,9 @@ export class Database {
       writable().set(uuid, { ...defaults, ...decodeRow(table, operation.row) });
       return { uuid: ['uuid', uuid] };
     }
-    const found = [...rows].filter(([uuid, row]) =>
+    const [column, test, wire] = where[0] ?? [];
+    const isOne = column === '_uuid' && test === '==' && rows.has(wire[1]);
+    const found = (isOne ? [[wire[1], rows.get(wire[1])] as [string, Row]] : [...rows]).filter(([uuid, row]) =>
       (where as readonly [string, string, unknown][]).every((each) => holds(table, uuid, row, each)),
     );
     switch (op) {
