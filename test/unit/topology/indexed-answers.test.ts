@@ -86,7 +86,10 @@ describe('the ranges of many Subnets', () => {
           const name = `s${number}`;
           held.set(name, cidr);
           const conditions = [{ type: 'Accepted', status: 'True', observedGeneration: 1 }];
-          put(store, 'Subnet', name, { spec: withDefaults('Subnet', { vpc: name, cidrs: [cidr] }), status: { conditions } });
+          put(store, 'Subnet', name, {
+            spec: withDefaults('Subnet', { vpc: name, cidrs: [cidr] }),
+            status: { conditions },
+          });
           const taken = parseCidrs([...held.values()]);
           const free = parseCidrs(supplies).flatMap((supply) => without(supply, taken));
           assert.equal(world.derive(freeBlocks, '').map(formatCidr).join(), free.map(formatCidr).join());
