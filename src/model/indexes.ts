@@ -46,7 +46,7 @@ export const migrationPodsOfNamespace = indexName('Pod of a migration by namespa
 export const additionalIpsByPod = indexName('additional IP by pod');
 /** The IPs of a virtual machine's interfaces, by `namespace/name` of the machine. */
 export const ipsOfMachine = indexName('IP by virtual machine');
-/** The IPs of virtual machines that migrate, according to their status, by Subnet. */
+/** The IPs of virtual machines that migrate, according to their status, by Subnet. All of them are under the empty text too. */
 export const migratingIPs = indexName('migrating IP by Subnet');
 /** IPs by the Subnet that they name. */
 export const ipsOfSubnet = indexName('IP by Subnet');
@@ -228,7 +228,8 @@ export const indexes: readonly Index<Inputs>[] = [
   {
     name: migratingIPs,
     kind: 'IP',
-    values: ({ movingTo, sourcePod, spec }: IPFacts) => ((movingTo ?? sourcePod) === undefined ? [] : [spec.subnet]),
+    values: ({ movingTo, sourcePod, spec }: IPFacts) =>
+      (movingTo ?? sourcePod) === undefined ? [] : ['', spec.subnet],
   },
   { name: ipsOfSubnet, kind: 'IP', values: (ip: IPFacts) => [ip.spec.subnet] },
   {

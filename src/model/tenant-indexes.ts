@@ -13,6 +13,7 @@ const vpcTraits = {
   ownRoutes: ({ spec }) => spec.staticRoutes !== undefined || spec.policyRoutes !== undefined,
   sharedServices: ({ spec }) => spec.sharedServices !== undefined || spec.sharedServiceSelectors !== undefined,
   exposedServices: ({ spec }) => spec.exposedServices !== undefined || spec.exposedServiceSelectors !== undefined,
+  servicesForNodes: ({ spec }) => spec.servicesForNodes !== undefined,
   offeredServices: ({ offered }) => Boolean(offered?.length),
   serviceLink: ({ serviceLink }) => serviceLink !== undefined,
   nodeGateways: ({ nodeGateways }) => Boolean(nodeGateways?.length),

@@ -164,10 +164,10 @@ export const untranslatedFlows: Check<TranslatedDestinations, string, ReadonlySe
       vpcOfZone.set(zone, world.get('Subnet', ipBehindSandbox(world, key)?.spec.subnet ?? '')?.spec.vpc);
     }
     const vpcs = new Set(vpcOfZone.values());
+    const local = added.filter((key) => vpcs.has(key.split(' ', 1)[0]));
+    if (local.length === 0) return [];
     const current = membersOf(now);
-    const wanted = new Set(
-      added.filter((key) => current.has(key) && vpcs.has(key.split(' ', 1)[0])).map(destinationOf),
-    );
+    const wanted = new Set(local.filter((key) => current.has(key)).map(destinationOf));
     const nodes = new Set(world.all('Node').flatMap((name) => world.get('Node', name)?.addresses ?? []));
     const isOutdated = (each: Connection): boolean =>
       lacksTranslation(each, vpcOfZone.get(each.zone) ?? '', wanted, nodes);

@@ -7,10 +7,11 @@
 import { createHash } from 'node:crypto';
 import type { LabelSelector } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { migratingIPs } from '../../model/indexes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { distinct } from '../../model/precedence.ts';
 import { hasFeature } from '../../model/role.ts';
-import { entriesOf } from '../../model/service-entries.ts';
-import { byShard } from '../../model/shards.ts';
+import { entriesOf, serviceLists } from '../../model/service-entries.ts';
 import { vpcsWith } from '../../model/tenant-indexes.ts';
 import { type Address, bothFamilies, type Family, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
@@ -89,15 +90,22 @@ export const storedNodeNumber: Derivation<Inputs, number | undefined> = {
   compute: (world, node) => world.get('NodeNetwork', node)?.serviceLink,
 };
 
-const vpcsWithServiceLink = byShard('Vpc', 'vpcsWithServiceLink', (world: World<Inputs>, vpcs) =>
-  vpcs.filter((vpc) => world.derive(hasServiceLink, vpc)),
-);
+const vpcsWithServiceLink: Derivation<Inputs, readonly string[]> = {
+  name: 'vpcsWithServiceLink',
+  compute: (world) =>
+    distinct([
+      ...serviceLists.flatMap((field) => world.list(vpcsWith, field)),
+      ...world
+        .list(migratingIPs, '')
+        .flatMap((key) => world.get('Subnet', world.get('IP', key)!.spec.subnet)?.spec.vpc ?? []),
+    ]).filter((vpc) => world.derive(hasServiceLink, vpc)),
+};
 
 /** The number of each node, the same on all service links; none while no Vpc has one. */
 export const nodeNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
   name: 'nodeNumbers',
   compute(world) {
-    const vpcs = world.derive(vpcsWithServiceLink, '').flat().sort();
+    const vpcs = world.derive(vpcsWithServiceLink, '');
     // A migration must not cost a status write for every node.
     const nodes = vpcs.some((vpc) => listsServices(world, vpc))
       ? world.all('NodeNetwork')
