@@ -9,6 +9,7 @@ import { connectNics } from './second-nic.ts';
 
 const apps = ['web', 'db'] as const;
 const ports = [{ name: 'main', port: 80, protocol: 'TCP' }];
+const edge = { role: 'edge' };
 const named = (name: string) => ({ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } } });
 const bytesOf = (number: number): string => `${1 + (number >> 8)}.${number & 255}`;
 
@@ -23,8 +24,9 @@ export class Tenants {
     this.#cluster = cluster;
   }
 
-  /** Creates the classes, an External Subnet, and a client of the platform. */
+  /** Creates the classes, an External Subnet, a client of the platform, and a node for pods. */
   install(): void {
+    this.addNode();
     connectNics(this.#cluster.api);
     this.#create('Subnet', undefined, 'outside', {
       type: 'External',
@@ -36,18 +38,18 @@ export class Tenants {
       ranges: [{ cidr: '10.128.0.0/11', prefixLength: 24 }],
       limits: { claims: 1, subnets: 2, ipv4Addresses: 512 },
       grants: { nodeEgress: true, exposedServices: true },
-      vpc: { platformAccess: { clients: [named('default')] } },
+      vpc: { platformAccess: { clients: [named('default')] }, exposedNodeSelector: { matchLabels: edge } },
     };
     this.#create('VpcClass', undefined, 'plain', spec);
     this.#create('VpcClass', undefined, 'gateway', { ...spec, gateway: { external: { subnet: 'outside' } } });
     this.#cluster.createPod('proxy', 'n1');
   }
 
-  /** Adds a node without an agent. */
+  /** Adds a node without an agent. Only the first one serves exposed Services. */
   addNode(): void {
     const { api } = this.#cluster;
     const number = this.#nodes++;
-    const metadata = { name: `other${number}` };
+    const metadata = { name: `other${number}`, labels: number === 0 ? edge : {} };
     const addresses = [{ type: 'InternalIP', address: `172.30.${bytesOf(number)}` }];
     api.call('POST', sources.Node.type, { metadata });
     const status = { addresses, conditions: [{ type: 'Ready', status: 'True' }] };
@@ -83,8 +85,8 @@ export class Tenants {
     this.#cluster.api.call('POST', sources.Pod.type, { metadata, spec: { nodeName, containers: [{ name: 'main' }] } });
   }
 
-  /** Creates a Service for the pods of an app that have their addresses. */
-  addService(namespace: string, name: string, app = name): void {
+  /** Creates the Service of an app. */
+  addService(namespace: string, name: string): void {
     const { api } = this.#cluster;
     const number = this.#services++;
     const clusterIP = `10.96.${bytesOf(number)}`;
@@ -92,11 +94,16 @@ export class Tenants {
     this.#create('Service', namespace, name, {
       clusterIP,
       clusterIPs: [clusterIP],
-      selector: { app },
+      selector: { app: name },
       ...(isExposed ? { type: 'NodePort', ports: [{ ...ports[0], nodePort: 30_000 + number }] } : { ports }),
     });
+  }
+
+  /** Creates its EndpointSlice, with the pods that have their addresses. */
+  addEndpoints(namespace: string, name: string): void {
+    const { api } = this.#cluster;
     const endpoints = [...api.all('IP').values()]
-      .filter(({ metadata, spec }) => metadata.namespace === namespace && spec.target.name.startsWith(app))
+      .filter(({ metadata, spec }) => metadata.namespace === namespace && spec.target.name.startsWith(name))
       .map(({ spec: { addresses, node, target } }) => ({
         addresses,
         nodeName: node,
@@ -107,14 +114,18 @@ export class Tenants {
   }
 
   /** Adds whole tenants, which are named `t0` and so on. */
-  async add(from: number, to: number, podsOfApp: number): Promise<void> {
+  async add(from: number, to: number, podsOfApp = 1): Promise<void> {
     const numbers = Array.from({ length: to - from }, (_, index) => from + index);
     for (const number of numbers) this.addClaim(`t${number}`, ({ 3: 'exposed', 7: 'gateway' } as const)[number % 10]);
     await this.settle();
     for (const number of numbers)
       for (const app of apps) for (let pod = 0; pod < podsOfApp; pod++) this.addPod(`t${number}`, `${app}${pod}`);
     await this.settle();
-    for (const number of numbers) for (const app of apps) this.addService(`t${number}`, app);
+    for (const number of numbers)
+      for (const app of apps) {
+        this.addService(`t${number}`, app);
+        this.addEndpoints(`t${number}`, app);
+      }
     await this.settle();
   }
 
@@ -124,8 +135,13 @@ export class Tenants {
       this.#cluster.api.call('DELETE', sources[kind].type, { metadata: { namespace, name }, gracePeriodSeconds: 0 });
   }
 
-  isReady(kind: SourceKind, key: string): boolean {
-    return findCondition(this.#cluster.api.all(kind).get(key)?.status?.conditions, 'Ready')?.status === 'True';
+  /** The objects of tenants that are not Ready. */
+  unready(): readonly string[] {
+    return (['VpcClaim', 'Vpc', 'Subnet', 'IP'] as const).flatMap((kind) =>
+      [...this.#cluster.api.all(kind)]
+        .filter(([, { status }]) => findCondition(status.conditions, 'Ready')?.status !== 'True')
+        .map(([key]) => `${kind} ${key}`),
+    );
   }
 
   /** Brings up the ports of pods on nodes without an agent, and waits until nothing but the Lease is written any more. */
