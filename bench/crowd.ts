@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { apiVersion, kinds } from '../src/api/index.ts';
 import { resourcePath } from '../src/kube/index.ts';
 import { silentLog } from '../src/log.ts';
-import { type Operation, OvsdbClient } from '../src/ovsdb/index.ts';
+import { OvsdbClient } from '../src/ovsdb/index.ts';
 import { serviceCidrs } from '../test/support/bed/api-server.ts';
 import type { Bed } from '../test/support/bed/bed.ts';
 import type { Program } from '../test/support/bed/program.ts';
@@ -11,6 +11,7 @@ import { eventually } from '../test/support/packets/traffic.ts';
 import { eachOf, statusesWritten } from './cluster.ts';
 import { type Copy, copyPods } from './copies.ts';
 import { upTo } from './economy-world.ts';
+import { SimulatedChassis, simulatedNode } from './simulated-chassis.ts';
 
 export const otherNodes = 100;
 
@@ -18,7 +19,7 @@ export const otherNodes = 100;
 export const subnetsFor = (pods: number): number => Math.ceil((pods * 3) / 100);
 
 const networkOf = (subnet: number): string => `10.${100 + (subnet >> 8)}.${subnet & 255}`;
-const nodeOf = (pod: number): string => `other${pod % otherNodes}`;
+const nodeOf = (pod: number): string => simulatedNode(pod % otherNodes);
 
 /** How the pods of the other nodes are arranged. The Subnets and their namespaces are named s0, s1 and so on. */
 export interface Layout {
@@ -39,6 +40,7 @@ export class Crowd {
   readonly #bed: Bed;
   readonly #northbound: OvsdbClient;
   readonly #southbound: OvsdbClient;
+  readonly #chassis: SimulatedChassis;
   #controller: Program | undefined;
   #pods = 0;
   #visitors = 0;
@@ -51,12 +53,8 @@ export class Crowd {
       log: silentLog,
       tables: { Logical_Switch_Port: ['name'] },
     });
-    this.#southbound = new OvsdbClient({
-      database: 'OVN_Southbound',
-      endpoints: [bed.southbound.unix],
-      log: silentLog,
-      tables: { Chassis: ['name', 'other_config'], Port_Binding: ['requested_chassis', 'chassis'] },
-    });
+    this.#chassis = new SimulatedChassis(bed.southbound.unix);
+    this.#southbound = this.#chassis.southbound;
   }
 
   get controller(): Program {
@@ -82,24 +80,7 @@ export class Crowd {
 
   /** Registers the other nodes as chassis like the real ones, and gives them so many pods in the default Subnet. */
   async join(pods: number): Promise<void> {
-    const [real] = this.#southbound.replica.table('Chassis').rows();
-    const chassis = upTo(otherNodes, () => crypto.randomUUID());
-    await this.#southbound.transact(
-      chassis.flatMap((uuid, index): readonly Operation[] => {
-        const [name, encap] = [nodeOf(index), crypto.randomUUID()];
-        const row = { name, hostname: name, encaps: new Set([encap]), other_config: real!.other_config };
-        return [
-          {
-            op: 'insert',
-            table: 'Encap',
-            uuid: encap,
-            row: { type: 'geneve', ip: `172.30.1.${index + 1}`, chassis_name: name },
-          },
-          { op: 'insert', table: 'Chassis', uuid, row },
-        ];
-      }),
-    );
-    this.#bindPorts(new Set(chassis));
+    await this.#chassis.register(upTo(otherNodes, (index) => index));
     const ports = this.#ports + pods;
     for (; this.#pods < pods; this.#pods++) await this.#createPod('default', `p${this.#pods}`, nodeOf(this.#pods));
     await this.#untilPorts(ports);
@@ -174,29 +155,9 @@ export class Crowd {
     await Promise.all([this.#northbound.stop(), this.#southbound.stop()]);
   }
 
-  /** Claims each port once, as the ovn-controllers of these chassis would. */
-  #bindPorts(chassis: ReadonlySet<unknown>): void {
-    const claimed = new Set<string>();
-    this.#southbound.replica.on('changes', (changes) => {
-      const claims = changes.flatMap(({ row: { _uuid, requested_chassis } }): readonly Operation[] => {
-        if (!chassis.has(requested_chassis) || claimed.has(_uuid)) return [];
-        claimed.add(_uuid);
-        return [
-          {
-            op: 'update',
-            table: 'Port_Binding',
-            where: [['_uuid', '==', _uuid]],
-            row: { chassis: requested_chassis, up: true },
-          },
-        ];
-      });
-      if (claims.length > 0) this.#southbound.transact(claims).catch(console.error);
-    });
-  }
-
   /** The ports that are bound to a chassis. */
   get bound(): number {
-    return [...this.#southbound.replica.table('Port_Binding').rows()].filter((row) => row.chassis).length;
+    return this.#chassis.bound();
   }
 
   /** The ports of pods. Only their names have no slash. */

@@ -23,6 +23,7 @@
 //   node-services SERVICES=500,5000;  SERVICE_CHANGES=50 of each sort
 //   node-ports    NODE_PORTS=5000 on a node;  DOOR_PORTS=50 at the addresses of NODES=100 in OVN
 //   platform-access  TENANTS=100 with two dual-stack Subnets and Services each, and clients on three nodes
+//   tenants       TENANTS=100,1000 VpcClaims on NODES=200;  TENANT_ROUNDS=3 of each change;  BASELINE=no leaves out version 0.4.0
 //   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=50 of each sort;  CHURN_ROUNDS=3
 //   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
 //   beside        BESIDE_LONE_PODS=3 one by one, and BESIDE_BURST=10 at once, in BESIDE_ROUNDS=3
@@ -55,6 +56,7 @@ import { podStart } from './pod-start.ts';
 import { goalText, type ItemResult, writeReport } from './report.ts';
 import { memory, restart } from './restart.ts';
 import { busyCores, rounded } from './runner.ts';
+import { tenants } from './tenants/index.ts';
 import { commit, machine } from './versions.ts';
 
 /** How an item hands over what it found; earlier findings stand also when it fails later. */
@@ -75,6 +77,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   'node-services': { title: 'What a changed Service costs an agent', measure: nodeServices },
   'node-ports': { title: 'What node ports cost', measure: nodePorts },
   'platform-access': { title: 'What platform access costs', measure: platformAccess },
+  tenants: { title: 'Many tenants', measure: tenants },
   'first-packet': { title: 'From a bound pod to its first packet', measure: firstPacket },
   'pod-start': { title: 'From a new pod until it is Ready', measure: podStart },
   beside: { title: 'Unrelated pods beside another network plugin', measure: beside },

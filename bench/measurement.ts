@@ -16,6 +16,7 @@ export const itemNames = [
   'node-services',
   'node-ports',
   'platform-access',
+  'tenants',
   'first-packet',
   'pod-start',
   'beside',

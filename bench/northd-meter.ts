@@ -88,7 +88,7 @@ export class NorthdMeter {
 }
 
 /** Seconds of processor time of a program's threads: one change costs less than a tick, which is what /proc/PID/stat counts in. */
-function secondsOf(pid: number): number {
+export function secondsOf(pid: number): number {
   const threads = readdirSync(`/proc/${pid}/task`);
   const nanoseconds = threads.map((thread) =>
     Number(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8').split(' ')[0]),

@@ -1,0 +1,93 @@
+// What a change costs each program of a cluster, with all that follows from it.
+import { setTimeout as delay } from 'node:timers/promises';
+import { allSeconds, processorSeconds, residentMiB } from '../../test/support/expect/cpu-time.ts';
+import { median } from '../measurement.ts';
+import { secondsOf } from '../northd-meter.ts';
+import { rounded } from '../runner.ts';
+
+/** A figure for each program. */
+export type ByProgram = Readonly<Record<string, number>>;
+
+/** What one change cost. */
+export interface ChangeCost {
+  readonly cpuMs: ByProgram;
+  /** How often ovn-northd computed all logical flows. */
+  readonly recomputations: number;
+  /** Seconds until the change itself had its result. */
+  readonly seconds: number;
+}
+
+/** The programs rest if together they use less than `cpuMs` in a period. */
+const REST = { periodMs: 400, cpuMs: 12 } as const;
+
+/** Figures as text. */
+export const told = (parts: ByProgram): string =>
+  Object.entries(parts)
+    .map(([name, value]) => `${name} ${rounded(value)}`)
+    .join(', ');
+
+/** Measures the programs that run at the time. */
+export class Meter {
+  readonly #programs: () => ByProgram;
+  readonly #recomputations: () => Promise<number>;
+
+  /** @param programs their process ids */
+  constructor(programs: () => ByProgram, recomputations: () => Promise<number>) {
+    this.#programs = programs;
+    this.#recomputations = recomputations;
+  }
+
+  /** Resolves when all programs rest. The API server never does, so it is left out. */
+  async rest(periods = 1): Promise<void> {
+    const used = (): number =>
+      Object.entries(this.#cpuMs()).reduce((sum, [name, ms]) => sum + (name === 'API server' ? 0 : ms), 0);
+    for (let quiet = 0; quiet < periods; ) {
+      const before = used();
+      await delay(REST.periodMs);
+      quiet = used() - before < REST.cpuMs ? quiet + 1 : 0;
+    }
+  }
+
+  /** Measures one change. */
+  async of(change: () => Promise<unknown>): Promise<ChangeCost> {
+    await this.rest();
+    const recomputations = await this.#recomputations();
+    const [before, started] = [this.#cpuMs(), performance.now()];
+    await change();
+    const seconds = (performance.now() - started) / 1000;
+    await this.rest();
+    const cpuMs = mapped(this.#cpuMs(), (ms, name) => ms - (before[name] ?? 0));
+    return { cpuMs, seconds, recomputations: (await this.#recomputations()) - recomputations };
+  }
+
+  /** The medians of some changes of one sort, and the most recomputations that one of them caused. */
+  async ofEach(
+    rounds: number,
+    change: (round: number) => Promise<unknown>,
+    before?: () => Promise<void>,
+  ): Promise<ChangeCost> {
+    const costs: ChangeCost[] = [];
+    for (let round = 0; round < rounds; round++) {
+      await before?.();
+      costs.push(await this.of(() => change(round)));
+    }
+    return {
+      cpuMs: mapped(costs[0]!.cpuMs, (_, name) => median(costs.map(({ cpuMs }) => cpuMs[name]!))),
+      seconds: median(costs.map(({ seconds }) => seconds)),
+      recomputations: Math.max(...costs.map(({ recomputations }) => recomputations)),
+    };
+  }
+
+  /** Resident MiB. */
+  memory(): ByProgram {
+    return mapped(this.#programs(), (program) => residentMiB({ program }));
+  }
+
+  /** With the programs that an agent has started and that have ended. */
+  #cpuMs(): ByProgram {
+    return mapped(this.#programs(), (pid) => 1000 * (secondsOf(pid) + allSeconds(pid) - processorSeconds(pid)));
+  }
+}
+
+const mapped = (parts: ByProgram, figure: (value: number, name: string) => number): ByProgram =>
+  Object.fromEntries(Object.entries(parts).map(([name, value]) => [name, figure(value, name)]));

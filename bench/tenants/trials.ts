@@ -1,0 +1,237 @@
+// The changes that the benchmark makes in a cluster of one size, in their order.
+import { setTimeout as delay } from 'node:timers/promises';
+import { partName } from '../../src/model/vpc-claims.ts';
+import { systemNamespace } from '../../test/support/bed/bed-kubernetes.ts';
+import { run } from '../../tools/command.ts';
+import type { AttachedPod } from '../attacher.ts';
+import { eachOf } from '../cluster.ts';
+import { upTo } from '../economy-world.ts';
+import { median } from '../measurement.ts';
+import { rounded, step } from '../runner.ts';
+import { simulatedNode } from '../simulated-chassis.ts';
+import { type ByProgram, type ChangeCost, told } from './meter.ts';
+import { until } from './objects.ts';
+import { edge, type Scene, worker } from './scene.ts';
+import { claim, tenantName } from './tenant.ts';
+
+/** The tenants from 1 to this number have a pod on the worker. */
+const RESIDENTS = 10;
+
+/** Simulated nodes that run clients of the platform access. As many serve exposed Services, with the edge. */
+const PLATFORM_NODES = 3;
+
+/** The claims of a burst, and the time within which they arrive. */
+export const burst = { claims: 100, ms: 10_000 } as const;
+
+/** Seconds. */
+export interface Waits {
+  readonly alone: number;
+  readonly behindTenant: number;
+  readonly behindCheck: number;
+}
+
+/** The trials in one cluster. Each change concerns a tenant that no other change has touched. */
+export class Trials {
+  readonly #scene: Scene;
+  readonly #tenants: number;
+  readonly #rounds: number;
+  /** A pod of the first tenant on the edge, which answers new pods on the worker. */
+  #server: AttachedPod | undefined;
+  #nextOld: number;
+  #nextNew: number;
+
+  constructor(scene: Scene, tenants: number, rounds: number) {
+    this.#scene = scene;
+    this.#tenants = tenants;
+    this.#rounds = rounds;
+    this.#nextOld = tenants - 1;
+    this.#nextNew = tenants;
+  }
+
+  /** Gives the real nodes their first pods. */
+  async settle(): Promise<void> {
+    await eachOf(
+      upTo(RESIDENTS, (index) => tenantName(index + 1)),
+      4,
+      (name) => this.#scene.attacher(worker).attach(name),
+    );
+    this.#server = await this.#scene.attacher(edge).attach(tenantName(1));
+  }
+
+  /** Gives every tenant platform access, and every tenth an exposed Service or a Gateway. */
+  async connectToPlatform(): Promise<void> {
+    const { objects, meter, chassis } = this.#scene;
+    step('platform access, exposed Services and Gateways');
+    await objects.addEdge([edge, ...upTo(PLATFORM_NODES - 1, simulatedNode)]);
+    await objects.addPlatformAccess(PLATFORM_NODES);
+    const exposing = upTo(Math.ceil(this.#tenants / 20), (index) => 20 * index);
+    const withGateway = upTo(Math.floor(this.#tenants / 20), (index) => 20 * index + 11);
+    await eachOf(exposing, 8, (tenant) => objects.expose(tenant));
+    await eachOf(withGateway, 8, (tenant) =>
+      objects.addGateway(tenant, partName({ namespace: tenantName(tenant), name: claim.metadata.name })),
+    );
+    for (const tenant of withGateway) await objects.untilGatewayIsReady(tenant);
+    await until('the service links are bound', () => chassis.bound('services/') >= exposing.length * PLATFORM_NODES);
+    await objects.untilClaimIsReady(this.#tenants - 1);
+    await meter.rest(10);
+  }
+
+  /** A namespace with its claim, until that is Ready. */
+  newTenant(): Promise<ChangeCost> {
+    return this.#each('a new tenant', () => this.#scene.objects.addNetwork(this.#nextNew++), true);
+  }
+
+  newPod(): Promise<ChangeCost> {
+    return this.#each('a pod', (round) => this.#scene.objects.addPod(this.#oldTenant(), 'web99', round));
+  }
+
+  newClient(): Promise<ChangeCost> {
+    return this.#each("a client that is not its node's first", (round) =>
+      this.#scene.objects.addClient(`more${round}`, 0),
+    );
+  }
+
+  newService(): Promise<ChangeCost> {
+    const { objects } = this.#scene;
+    return this.#each('a Service', (round) => objects.addService(this.#oldTenant(), 'web2', `10.96.1.${round + 1}`));
+  }
+
+  /** Its objects and its chassis. */
+  async newNode(): Promise<ChangeCost> {
+    const { objects, chassis, meter } = this.#scene;
+    const cost = await meter.of(async () => {
+      const index = await objects.addNode();
+      await chassis.register([index]);
+      await until('its port is bound', () => chassis.bound(`join/default/node/${simulatedNode(index)}`) > 0);
+    });
+    return report('a node', cost);
+  }
+
+  /** Seconds from the creation of a tenant's first pod on the worker until its pod on the edge answers. */
+  async firstPodOnNode(): Promise<number> {
+    const seconds: number[] = [];
+    for (let round = 0; round < this.#rounds; round++) {
+      const namespace = this.#oldTenant();
+      const server = await this.#scene.attacher(edge).attach(namespace);
+      const cost = await this.#scene.meter.of(() => this.#answeredPod(namespace, server));
+      seconds.push(report("a tenant's first pod on the node", cost).seconds);
+    }
+    return median(seconds);
+  }
+
+  /** Seconds from the creation of a namespace with its claim until its first two pods, on two nodes, reach each other. */
+  async firstPodOfTenant(): Promise<number> {
+    const tenant = this.#nextNew++;
+    await this.#pause();
+    const cost = await this.#scene.meter.of(async () => {
+      await this.#scene.objects.addNetwork(tenant);
+      await this.#answeredPod(tenantName(tenant), this.#scene.attacher(edge).attach(tenantName(tenant)));
+    });
+    return report("a new tenant's first pods", cost).seconds;
+  }
+
+  /** How long a pod needs whose tenant is on the worker already. It comes at the worst moment, just after ovn-northd has begun to compute. */
+  async waits(): Promise<Waits> {
+    const { objects, bed, meter } = this.#scene;
+    await meter.rest();
+    const alone = await this.#residentPod();
+    await this.#pause();
+    const { routers } = this.#scene;
+    const tenant = objects.addNetwork(this.#nextNew++);
+    await until('the tenant has its router', () => this.#scene.routers > routers);
+    const behindTenant = await this.#residentPod();
+    await tenant;
+    await meter.rest();
+    // The controller's check of ovn-northd starts its computation in this way.
+    await bed.nbctl('remove', 'NB_Global', '.', 'options', 'max_tunid');
+    const waits = { alone, behindTenant, behindCheck: await this.#residentPod() };
+    step(`seconds until a pod answers: ${told(waits)}`);
+    return waits;
+  }
+
+  /** Many claims within a short time, while pods of an older tenant start one after the other. Their seconds are a result too. */
+  async burst(): Promise<{ readonly cost: ChangeCost; readonly pods: readonly number[] }> {
+    const { objects, meter } = this.#scene;
+    const tenants = upTo(burst.claims, () => this.#nextNew++);
+    await eachOf(tenants, 8, (tenant) => objects.addNamespace(tenant));
+    await this.#pause();
+    const pods: number[] = [];
+    const cost = await meter.of(async () => {
+      let isOver = false;
+      const claims = async (): Promise<void> => {
+        await Promise.all(
+          tenants.map((tenant, index) => delay((index * burst.ms) / burst.claims).then(() => objects.addClaim(tenant))),
+        );
+        for (const tenant of tenants) await objects.untilClaimIsReady(tenant);
+      };
+      const start = async (): Promise<void> => {
+        for (; !isOver; await delay(2000)) pods.push(await this.#residentPod());
+      };
+      await Promise.all([claims().finally(() => (isOver = true)), start()]);
+    });
+    step(`seconds until a pod answers during the burst: ${pods.map(rounded).join(', ')}`);
+    return { cost: report(`${burst.claims} claims`, cost), pods };
+  }
+
+  /** Seconds until a controller gives a new pod its port: from its start, and for a standby from the end of the Lease of a leader that was killed. */
+  async takeover(): Promise<{ readonly start: number; readonly takeover: number }> {
+    const scene = this.#scene;
+    const pod = (): Promise<void> => scene.objects.addPod(this.#oldTenant(), 'web99', 0);
+    await scene.stopController();
+    const start = await scene.meter.of(() => Promise.all([scene.startController(), pod()]));
+    const standby = await (await scene.launchController()).ready(900);
+    await scene.replaceController(standby);
+    await scene.meter.rest(3);
+    const lease = `/apis/coordination.k8s.io/v1/namespaces/${systemNamespace}/leases/controller`;
+    const holder = async (method: 'GET' | 'PATCH', body?: object): Promise<string> =>
+      (await scene.bed.kube.api.call<{ readonly spec: { readonly holderIdentity: string } }>(method, lease, body)).spec
+        .holderIdentity;
+    const killed = await holder('PATCH', { spec: { leaseDurationSeconds: 1 } });
+    await until('the standby has the Lease', async () => (await holder('GET')) !== killed);
+    const taken = performance.now();
+    await pod();
+    const seconds = { start: report('a start', start).seconds, takeover: (performance.now() - taken) / 1000 };
+    step(`seconds without a controller: ${told(seconds)}`);
+    return seconds;
+  }
+
+  async memory(): Promise<ByProgram> {
+    await this.#scene.meter.rest();
+    const memory = this.#scene.meter.memory();
+    step(`MiB: ${told(memory)}`);
+    return memory;
+  }
+
+  async #each(what: string, change: (round: number) => Promise<unknown>, isNetwork = false): Promise<ChangeCost> {
+    const before = isNetwork ? () => this.#pause() : undefined;
+    return report(what, await this.#scene.meter.ofEach(this.#rounds, change, before));
+  }
+
+  /** After a new network the controller leaves ovn-northd alone for a while, which grows with the tenants. A single tenant comes later than that. */
+  async #pause(): Promise<void> {
+    await this.#scene.meter.rest();
+    await delay(Math.min(10 * this.#tenants, 10_000));
+  }
+
+  /** Those that leave 0 or 11 when divided by 20 have an exposed Service or a Gateway. */
+  #oldTenant(): string {
+    while ([0, 11].includes(this.#nextOld % 20)) this.#nextOld--;
+    return tenantName(this.#nextOld--);
+  }
+
+  async #residentPod(): Promise<number> {
+    const started = performance.now();
+    await this.#answeredPod(tenantName(1), this.#server!);
+    return (performance.now() - started) / 1000;
+  }
+
+  async #answeredPod(namespace: string, server: AttachedPod | Promise<AttachedPod>): Promise<void> {
+    const [{ netns }, { address }] = await Promise.all([this.#scene.attacher(worker).attach(namespace), server]);
+    await run('ping', ['-n', '-q', '-i', '0.01', '-c', '1', '-w', '120', address], { netns, timeout: 130_000 });
+  }
+}
+
+function report(what: string, cost: ChangeCost): ChangeCost {
+  step(`${what}: ${rounded(cost.seconds)} s, ${cost.recomputations} recomputations; CPU ms: ${told(cost.cpuMs)}`);
+  return cost;
+}
