@@ -63,8 +63,13 @@ export interface CommitOptions {
 /**
  * Commits units in their order, up to a conflict with another client's write: the caller compares with the replica again in any case.
  * Throws {@link FencedError}, and what the client throws when the connection is lost.
+ * @param limit of changes in one transaction
  */
-export async function commit(units: readonly Unit[], options: CommitOptions): Promise<CommitResult> {
+export async function commit(
+  units: readonly Unit[],
+  options: CommitOptions,
+  limit = CHUNK_CHANGES,
+): Promise<CommitResult> {
   const refused = new Map<Owner, Refusal>();
   let transactions = 0;
   // Rows that will not exist. Units that refer to them are not sent either: the server would drop the references without an error.
@@ -96,7 +101,7 @@ export async function commit(units: readonly Unit[], options: CommitOptions): Pr
     }
   };
   try {
-    for (const chunk of chunks(units, CHUNK_CHANGES)) await send(chunk);
+    for (const chunk of chunks(units, limit)) await send(chunk);
   } catch (error) {
     if (!isConflict(error)) throw error;
   }

@@ -1,6 +1,7 @@
 /** How a line is set up, and what it tells its owner. */
 import type { Operation, OvsdbClient } from '../ovsdb/index.ts';
 import type { Store } from '../store/store.ts';
+import type { Batching } from './batches.ts';
 import type { Refusal } from './commit.ts';
 import type { Change } from './diff.ts';
 import type { Confirmation } from './northd-progress.ts';
@@ -33,6 +34,8 @@ export interface LineOptions<Inputs extends LineInputs> {
   fence(): readonly Operation[];
   /** The table and columns with which the database's consumer confirms a transaction, if it does. */
   readonly confirmation?: Confirmation;
+  /** Which changes are collected and written together. Without it, every change is written at once. */
+  readonly batching?: Batching;
   /** Lists the objects again and resolves when the list is complete. Called before many rows are deleted for objects whose deletion was not watched. */
   confirmAbsent?(): Promise<void>;
   /** Milliseconds between two transactions, from those that the database's consumer needs for one (`undefined` before the first). A single change is written at once. */

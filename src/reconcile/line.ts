@@ -13,6 +13,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { OvsdbDisconnectedError, OvsdbTransactionError, type RowChange } from '../ovsdb/index.ts';
 import type { ImpliedChange, Key } from '../store/store.ts';
 import { Assembly } from './assemble.ts';
+import { Batches } from './batches.ts';
 import { type CommitOptions, type CommitResult, commit, transactFenced } from './commit.ts';
 import { DeletionGuard } from './deletion-guard.ts';
 import { type Change, type Difference, diff, type ReadReplica } from './diff.ts';
@@ -35,6 +36,8 @@ import { Translations } from './translations.ts';
 const SLICE_MS = 8;
 /** During a burst a transaction starts when this many owners wait, or when the interval is over. */
 const BURST_OWNERS = 50;
+/** Largest number of changes in the transaction of a batch. The consumer computes everything for each transaction, which takes far longer than the server. */
+const BATCH_CHANGES = 10_000;
 /** Rounds of translating, each for changes that arrived during the one before. The next round runs without pauses, so that the pass goes on. */
 const MOST_TURNS = 8;
 
@@ -59,6 +62,7 @@ export class Line<Inputs extends LineInputs> {
   readonly #schedule = new Schedule(() => this.#options.intervalMs?.(this.#progress.lagMs) ?? 0);
   readonly #deletionGuard: DeletionGuard;
   readonly #progress: NorthdProgress;
+  readonly #batches: Batches;
   readonly #drift = new DriftBackoff();
   readonly #afterDrain: (() => void)[] = [];
   #started = false;
@@ -86,6 +90,7 @@ export class Line<Inputs extends LineInputs> {
       exists: (kind, key) => this.#translations.has(kind, key),
     });
     this.#progress = new NorthdProgress(database, options.confirmation);
+    this.#batches = new Batches(options.batching);
     this.#deletionGuard = new DeletionGuard({
       assembly: this.#assembly,
       database,
@@ -158,6 +163,11 @@ export class Line<Inputs extends LineInputs> {
   wake(): void {
     this.#schedule.wake();
     if (this.#unattended) this.#drainSoon();
+  }
+
+  /** The value of the confirmation's counter from which on the database's consumer has all that was written so far and needs a confirmation. */
+  get revision(): number {
+    return this.#progress.revision;
   }
 
   /** The rows that each owner wants; for tests. */
@@ -273,6 +283,7 @@ export class Line<Inputs extends LineInputs> {
     for (const change of this.#intake.splice(0)) change();
     this.#options.store.graph.settle();
     for (const owner of this.#progress.takeConfirmed()) this.#states.realised(owner);
+    this.#batches.noteConfirmation((owner) => this.#progress.isConfirmed(owner));
     for (const stage of this.#afterDrain) stage();
     this.#standby?.changed();
   }
@@ -304,9 +315,12 @@ export class Line<Inputs extends LineInputs> {
     for (let round = 0; ; round++) {
       for (let turn = 1; !this.#isCaughtUp(turn > MOST_TURNS); turn++) await this.#translate(signal);
       const difference = this.#difference();
-      const { changes, blocked } = this.#committable(difference);
-      this.#confirm(difference, [...changes.map(({ owner }) => owner), ...blocked.keys()]);
+      const { changes: committable, blocked } = this.#committable(difference);
+      this.#confirm(difference, [...committable.map(({ owner }) => owner), ...blocked.keys()]);
       this.#noteBlocked(difference, blocked);
+      const { changes, held, heldUntil, isBatch } = this.#batches.choose(committable, round === 0);
+      for (const owner of held) if (this.#unconfirmed.has(owner)) this.#states.realised(owner, false);
+      this.#schedule.wakeAt(heldUntil);
       if (changes.length === 0) break;
       if (round === 3) {
         // The server accepts the changes and the rows stay different: wait before the next attempt.
@@ -325,7 +339,7 @@ export class Line<Inputs extends LineInputs> {
       this.#committing = true;
       let result: CommitResult;
       try {
-        result = await this.#whileDraining(commit(units(changes), options));
+        result = await this.#whileDraining(commit(units(changes), options, isBatch ? BATCH_CHANGES : undefined));
       } finally {
         this.#committing = false;
         this.#schedule.noteCommit();
@@ -334,8 +348,13 @@ export class Line<Inputs extends LineInputs> {
       for (const { owner } of changes) this.#states.clearRefusal(owner);
       this.#noteRefused(result.refused);
       this.#progress.await(changes.filter(({ owner }) => !result.refused.has(owner)));
+      if (isBatch) this.#batches.noteWritten(changes);
       this.#noteHealed(changes);
       this.#options.observer?.committed?.(result.transactions, changes, performance.now() - started);
+    }
+    if (this.#progress.isRequestDue) {
+      await this.#whileDraining(transactFenced(this.#progress.operations([]), options));
+      this.#progress.await([]);
     }
     this.#drift.clearForeign();
     this.#noteIfSettled();

@@ -1,4 +1,10 @@
-/** Owners whose rows the database's consumer has not applied yet: ovn-northd repeats in `sb_cfg` the `nb_cfg` that a transaction raised. */
+/**
+ * Owners whose rows the database's consumer has not applied yet: ovn-northd repeats in `sb_cfg` the `nb_cfg` that a transaction raised.
+ *
+ * The counter is raised only after ovn-northd has repeated its last value. If OVN 26.03.1 reads a new value before it has written `sb_cfg`, it aborts
+ * its southbound transaction and computes all flows again (`sb_cfg_is_in_sync` in northd/ovn-northd.c). Changes that are written meanwhile are
+ * confirmed by the next value.
+ */
 import type { Operation, OvsdbClient, RowChange } from '../ovsdb/index.ts';
 import type { Change } from './diff.ts';
 import type { Owner } from './output.ts';
@@ -32,7 +38,12 @@ const raising = ({ table, raised }: Confirmation): Operation => ({
 export class NorthdProgress {
   readonly #database: OvsdbClient;
   readonly #confirmation: Confirmation | undefined;
+  /** The value that each owner waits for; infinite until the counter has been raised for it. */
   readonly #waiting = new Map<Owner, number>();
+  /** The value that will confirm the changes which were written without raising the counter. */
+  #promised: number | undefined;
+  /** The value to which the last transaction raises the counter, if it does. */
+  #raisingTo: number | undefined;
   readonly #deletions: UnseenDeletions | undefined;
   /** When the counter was raised last, and what it shows until the consumer has repeated it. */
   #raisedAt = Number.NEGATIVE_INFINITY;
@@ -66,7 +77,8 @@ export class NorthdProgress {
     if (awaited === undefined || !this.#confirmation) return undefined;
     // Each side would wait for the other. A consumer that starts later reads only the final rows, and no deletion.
     if (this.#confirmation.waitsForUs?.(this.#row)) return undefined;
-    return this.#counter(this.#confirmation.raised) < awaited ? { request: raising(this.#confirmation) } : {};
+    const mayAsk = this.#counter(this.#confirmation.raised) < awaited && this.#hasAnswered(this.#confirmation);
+    return mayAsk ? { request: raising(this.#confirmation) } : {};
   }
 
   /** The operation with which a transaction asks for a confirmation, if its changes need one. */
@@ -74,19 +86,46 @@ export class NorthdProgress {
     const confirmation = this.#confirmation;
     if (!confirmation) return [];
     const now = performance.now();
-    if (!this.#isDue(now) && !changes.some((change) => confirmation.needed(change))) return [];
+    const next = this.#counter(confirmation.raised) + 1;
+    const isNeeded = changes.some((change) => confirmation.needed(change));
+    this.#raisingTo = undefined;
+    if (!this.#hasAnswered(confirmation)) {
+      if (isNeeded) this.#promised = next;
+      return [];
+    }
+    if (!isNeeded && this.#promised === undefined && !this.#isDue(now)) return [];
+    this.#raisingTo = next;
     this.#raisedAt = now;
     this.#unanswered = Number.POSITIVE_INFINITY;
     return [raising(confirmation)];
   }
 
-  /** Notes that changes were committed: their owners wait for the number that the replica shows now. */
+  /** Whether changes have been written without raising the counter, and it may be raised for them now. */
+  get isRequestDue(): boolean {
+    return this.#promised !== undefined && this.#hasAnswered(this.#confirmation!);
+  }
+
+  /** The value of the counter that confirms all changes so far that need a confirmation. The counter may not have reached it yet. */
+  get revision(): number {
+    return Math.max(this.#counter(this.#confirmation?.raised ?? ''), this.#promised ?? 0);
+  }
+
+  /** Notes that changes were committed: their owners wait for the value that the last transaction has raised, or else for the next one. */
   await(changes: Iterable<Change>): void {
     const confirmation = this.#confirmation;
     if (!confirmation) return;
     const raised = this.#counter(confirmation.raised);
     if (this.#unanswered !== undefined) this.#unanswered = raised;
-    for (const change of changes) if (confirmation.needed(change)) this.#waiting.set(change.owner, raised);
+    const isRaised = this.#raisingTo !== undefined && raised >= this.#raisingTo;
+    for (const change of changes) {
+      if (!confirmation.needed(change)) continue;
+      this.#waiting.set(change.owner, Number.POSITIVE_INFINITY);
+      this.#promised = raised + 1;
+    }
+    if (!isRaised || this.#promised === undefined) return;
+    this.#promised = undefined;
+    for (const [owner, value] of this.#waiting)
+      if (value === Number.POSITIVE_INFINITY) this.#waiting.set(owner, raised);
   }
 
   /** Owners that were confirmed since this was asked last. */
@@ -124,6 +163,10 @@ export class NorthdProgress {
   #isDue(now: number): boolean {
     const pause = Math.min(MEASURE_AFTER * (this.#lagMs ?? 0), this.#raisedAt - this.#slowSince);
     return this.#unanswered === undefined && (this.#lagMs === undefined || now - this.#raisedAt >= pause);
+  }
+
+  #hasAnswered({ raised, repeated }: Confirmation): boolean {
+    return this.#counter(repeated) >= this.#counter(raised);
   }
 
   #counter(column: string): number {

@@ -9,6 +9,7 @@ export class Schedule {
   readonly #intervalMs: () => number;
   #lastCommit = Number.NEGATIVE_INFINITY;
   #retryAt = Number.POSITIVE_INFINITY;
+  #wakeAt = Number.POSITIVE_INFINITY;
   #isRetrying = false;
   #isDeferred = false;
   #isWoken = false;
@@ -28,6 +29,11 @@ export class Schedule {
   wake(): void {
     this.#isWoken = true;
     this.#endIdle();
+  }
+
+  /** Ends {@link idle} at a moment of the monotonic clock, in place of the one given before. */
+  wakeAt(moment = Number.POSITIVE_INFINITY): void {
+    this.#wakeAt = moment;
   }
 
   /** Notes that a transaction has ended: the interval of a burst begins. */
@@ -62,6 +68,7 @@ export class Schedule {
     // Node.js delivers each TLS record, and so each event of a watch, in a callback of its own. One pass takes all that have arrived.
     await nextTurn();
     this.#isWoken = false;
+    if (this.#wakeAt <= performance.now()) this.wakeAt();
     if (this.#retryAt > performance.now()) return;
     this.#retryAt = Number.POSITIVE_INFINITY;
     this.#isRetrying = true;
@@ -69,7 +76,7 @@ export class Schedule {
 
   async #pause(signal: AbortSignal): Promise<void> {
     const deferredUntil = this.#isDeferred ? this.#lastCommit + this.#intervalMs() : Number.POSITIVE_INFINITY;
-    const due = Math.min(this.#retryAt, deferredUntil);
+    const due = Math.min(this.#retryAt, this.#wakeAt, deferredUntil);
     await new Promise<void>((resolve) => {
       const timer = Number.isFinite(due) ? setTimeout(done, Math.max(0, due - performance.now())) : undefined;
       const wake = () => done();

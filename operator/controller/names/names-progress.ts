@@ -60,7 +60,7 @@ export class NamesProgress {
       const generation = metadata?.generation;
       if (generation !== undefined && status?.observedGeneration !== generation) {
         if (!this.#isInDatabase(node)) continue;
-        this.#confirmed.set(node, { observedGeneration: generation, revision: this.#revision() });
+        this.#confirmed.set(node, { observedGeneration: generation, revision: this.#context.line.revision });
         this.#queue.add(node);
       }
       this.#waiting.delete(node);
@@ -95,11 +95,6 @@ export class NamesProgress {
     const addresses = world.get('Service', dnsService(world))?.clusterIPs ?? [];
     const variables = variablesOn(this.#database, this.#northbound.installation, node);
     return [...variables.values()].some((value) => addresses.includes(value));
-  }
-
-  #revision(): number {
-    for (const row of this.#database.replica.table('NB_Global').rows()) return Number(row.nb_cfg ?? 0);
-    return 0;
   }
 
   async #write(node: string): Promise<unknown> {

@@ -65,6 +65,18 @@ describe('confirmations', function () {
     assert.deepEqual(await answer(), ['Subnet/a']);
     assert.ok(confirmations.isConfirmed('Subnet/a'));
     assert.notEqual(confirmations.lagMs, measured);
+
+    assert.equal(await commit(of('Subnet/b')), 1);
+    const { revision } = confirmations;
+    assert.equal(await commit(of('Subnet/c')), 0, 'a second request would make ovn-northd compute everything');
+    assert.equal(confirmations.revision, revision + 1);
+    assert.ok(!confirmations.isRequestDue);
+    assert.deepEqual(await answer(), ['Subnet/b']);
+    assert.ok(confirmations.isRequestDue);
+    assert.equal(await commit(of('IP/c')), 1, 'any later transaction asks for it');
+    assert.equal(confirmations.revision, revision + 1);
+    assert.deepEqual(await answer(), ['Subnet/c']);
+    assert.ok(!confirmations.isRequestDue);
   });
 
   /** A small transaction every 500 ms for ten simulated minutes. Returns when the consumer was measured, and the result. */

@@ -1,0 +1,30 @@
+/** New Vpcs and Subnets are written in batches, because each transaction with one makes ovn-northd compute all flows while new pods wait. */
+import { claimStep } from '../../../src/allocation/claim-steps.ts';
+import type { Inputs } from '../../../src/model/facts.ts';
+import type { Batching } from '../../../src/reconcile/batches.ts';
+import { type Owner, splitOwner } from '../../../src/reconcile/output.ts';
+import type { World } from '../../../src/store/store.ts';
+
+/** The table of the row without which a network has no other rows. */
+const mainTables = { Vpc: 'Logical_Router', Subnet: 'Logical_Switch' } as const;
+
+/** The rules for the controller's line. */
+export function newNetworks(world: World<Inputs>): Batching {
+  const networkOf = (owner: Owner) => {
+    const { kind, key } = splitOwner(owner);
+    return kind === 'Vpc' || kind === 'Subnet' ? { table: mainTables[kind], facts: world.get(kind, key) } : undefined;
+  };
+  return {
+    // A network that has been programmed before has pods, which wait for its repair.
+    isCollected({ kind, owner, table }) {
+      const network = kind === 'insert' ? networkOf(owner) : undefined;
+      return network?.table === table && network.facts?.programmed === false;
+    },
+    isIncomplete(owner) {
+      const claim = networkOf(owner)?.facts?.part?.claim;
+      return claim !== undefined && claimStep(world, claim)?.step === 'create';
+    },
+    isExpensive: ({ table }) => table.startsWith('Logical_Router_'),
+    isUrgent: ({ kind, owner }) => kind === 'insert' && splitOwner(owner).kind === 'IP',
+  };
+}

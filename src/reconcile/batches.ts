@@ -1,0 +1,105 @@
+/**
+ * Collects changes that make the database's consumer compute everything, so that it does so once for many of them, and has time for other changes in
+ * between. Only owners that nothing uses yet are collected, so a batch delays no change of running traffic.
+ */
+import type { Change } from './diff.ts';
+import type { Owner } from './output.ts';
+import { withoutBlocked } from './plan.ts';
+
+/** After a batch the consumer is left alone for so many times as long as it needed, but at most for so long. */
+const PAUSE = { factor: 2, mostMs: 10_000 } as const;
+
+/** Milliseconds for which an owner waits for the objects that belong with it. The API server may refuse one of them. */
+const INCOMPLETE_MS = 5000;
+
+/** What a line must know of its changes to form batches. */
+export interface Batching {
+  /** Whether the change creates an owner that nothing uses yet, and that is worth collecting. */
+  isCollected(change: Change): boolean;
+  /** Whether objects that belong with a collected owner are about to come. */
+  isIncomplete(owner: Owner): boolean;
+  /** Whether the change makes the consumer compute everything in any case, so that a batch with it costs nothing. */
+  isExpensive(change: Change): boolean;
+  /** Whether the change should not wait for the consumer's work on a batch. */
+  isUrgent(change: Change): boolean;
+}
+
+/** What to write now. */
+export interface Choice {
+  readonly changes: readonly Change[];
+  /** Whether these changes include collected owners. */
+  readonly isBatch: boolean;
+  /** The owners whose changes were left out: collected ones, and those that need their rows. */
+  readonly held: Iterable<Owner>;
+  /** When to choose again at the latest, on the monotonic clock. */
+  readonly heldUntil?: number;
+}
+
+/** The batches of one line. */
+export class Batches {
+  readonly #batching: Batching | undefined;
+  /** When each collected owner was first seen. */
+  #seenAt: ReadonlyMap<Owner, number> = new Map();
+  #writtenAt = Number.NEGATIVE_INFINITY;
+  /** The batch that is being timed, by one of its owners. */
+  #timed: { readonly owner: Owner; readonly writtenAt: number } | undefined;
+  /** Milliseconds that the consumer needed for the last two batches. */
+  #durations: readonly number[] = [];
+
+  constructor(batching: Batching | undefined) {
+    this.#batching = batching;
+  }
+
+  /** @param mayYield whether urgent changes may go first. They do so once in a pass, so that a batch gets its turn. */
+  choose(all: readonly Change[], mayYield: boolean): Choice {
+    const batching = this.#batching;
+    const now = performance.now();
+    const collected = all.filter((change) => batching?.isCollected(change)).map(({ owner }) => owner);
+    this.#seenAt = new Map(collected.map((owner) => [owner, this.#seenAt.get(owner) ?? now]));
+    if (!batching || collected.length === 0) return { changes: all, isBatch: false, held: [] };
+
+    const others = withoutBlocked(all, new Set(collected));
+    const pauseEnd = this.#pauseEnd;
+    const holdsAll = others.changes.some((change) => batching.isExpensive(change))
+      ? false
+      : now < pauseEnd || (mayYield && others.changes.some((change) => batching.isUrgent(change)));
+    if (holdsAll)
+      return {
+        changes: others.changes,
+        isBatch: false,
+        held: others.blocked.keys(),
+        heldUntil: Math.max(now, pauseEnd),
+      };
+
+    const incomplete = [...this.#seenAt].filter(
+      ([owner, at]) => now < at + INCOMPLETE_MS && batching.isIncomplete(owner),
+    );
+    const { changes, blocked } = withoutBlocked(all, new Set(incomplete.map(([owner]) => owner)));
+    return {
+      changes,
+      isBatch: collected.some((owner) => !blocked.has(owner)),
+      held: blocked.keys(),
+      heldUntil: Math.min(...incomplete.map(([, at]) => at + INCOMPLETE_MS)),
+    };
+  }
+
+  /** Notes that a batch was committed. */
+  noteWritten(changes: readonly Change[]): void {
+    this.#writtenAt = performance.now();
+    const owner = changes.find((change) => this.#seenAt.has(change.owner))?.owner;
+    if (owner !== undefined) this.#timed ??= { owner, writtenAt: this.#writtenAt };
+  }
+
+  /** Notes how long the consumer needed for a batch, once it has confirmed it. */
+  noteConfirmation(isConfirmed: (owner: Owner) => boolean): void {
+    if (!this.#timed || !isConfirmed(this.#timed.owner)) return;
+    this.#durations = [...this.#durations.slice(-1), performance.now() - this.#timed.writtenAt];
+    this.#timed = undefined;
+  }
+
+  /** It takes the shorter of two durations, because one long one may be due to a restart of the consumer. */
+  get #pauseEnd(): number {
+    const duration = this.#durations.length === 0 ? 0 : Math.min(...this.#durations);
+    return this.#writtenAt + duration + Math.min(PAUSE.factor * duration, PAUSE.mostMs);
+  }
+}

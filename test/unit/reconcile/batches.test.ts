@@ -1,0 +1,78 @@
+// When new networks are written, in simulated time.
+import assert from 'node:assert/strict';
+import { Batches } from '../../../src/reconcile/batches.ts';
+import type { Change } from '../../../src/reconcile/diff.ts';
+import { Time } from '../../support/simulation/time.ts';
+
+describe('batches', () => {
+  const insert = (owner: string, table: string): Change => ({ kind: 'insert', owner, table, uuid: owner, columns: {} });
+  const network = (name: string) => [insert(`Net/${name}`, 'Switch')];
+  const pod = (name: string, net: string): Change[] => [
+    insert(`Pod/${name}`, 'Port'),
+    { kind: 'add', owner: `Pod/${name}`, table: 'Switch', uuid: `Net/${net}`, column: 'ports', element: `Pod/${name}` },
+  ];
+  const owners = (changes: readonly Change[]) => [...new Set(changes.map(({ owner }) => owner))];
+
+  function simulated(story: (batches: Batches, time: Time, incomplete: Set<string>) => Promise<void>) {
+    const [time, incomplete] = [new Time(1), new Set<string>()];
+    const batches = new Batches({
+      isCollected: ({ kind, table }) => kind === 'insert' && table === 'Switch',
+      isIncomplete: (owner) => incomplete.has(owner),
+      isExpensive: ({ table }) => table === 'Route',
+      isUrgent: ({ table }) => table === 'Port',
+    });
+    return time.run(() => story(batches, time, incomplete));
+  }
+
+  /** Writes a network, for which the consumer needs so long. */
+  async function write(batches: Batches, time: Time, name: string, ms: number) {
+    const { changes, isBatch } = batches.choose(network(name), true);
+    assert.ok(isBatch);
+    batches.noteWritten(changes);
+    await time.sleep(ms);
+    batches.noteConfirmation(() => true);
+  }
+
+  it('leave the consumer alone for twice as long as it needed, and let other pods pass meanwhile', () =>
+    simulated(async (batches, time) => {
+      await write(batches, time, 'a', 1000);
+      const waiting = [...network('b'), ...pod('new', 'b'), ...network('c')];
+      const during = batches.choose([...waiting, ...pod('old', 'a')], false);
+      assert.deepEqual(owners(during.changes), ['Pod/old']);
+      assert.equal(during.heldUntil! - performance.now(), 2000);
+      await time.sleep(2000);
+      assert.deepEqual(batches.choose(waiting, true).changes, waiting);
+    }));
+
+  it('let pods go first, once in a pass', () =>
+    simulated(async (batches) => {
+      const changes = [...network('b'), ...pod('old', 'a')];
+      assert.deepEqual(owners(batches.choose(changes, true).changes), ['Pod/old']);
+      assert.deepEqual(batches.choose(changes, false).changes, changes);
+    }));
+
+  it('go with a change that costs a full computation anyway', () =>
+    simulated(async (batches, time) => {
+      await write(batches, time, 'a', 1000);
+      const changes = [...network('b'), insert('Node/n', 'Route')];
+      assert.deepEqual(batches.choose(changes, true).changes, changes);
+    }));
+
+  it('wait for the rest of a network, but not for ever, and hold up no other', () =>
+    simulated(async (batches, time, incomplete) => {
+      incomplete.add('Net/a');
+      const first = batches.choose([...network('a'), ...network('b')], true);
+      assert.deepEqual(owners(first.changes), ['Net/b']);
+      await time.sleep(first.heldUntil! - performance.now());
+      assert.deepEqual(owners(batches.choose(network('a'), true).changes), ['Net/a']);
+    }));
+
+  it('do not pause for one slow answer, nor for a consumer that never answers', () =>
+    simulated(async (batches, time) => {
+      batches.noteWritten(batches.choose(network('a'), true).changes);
+      assert.ok(batches.choose(network('b'), true).isBatch);
+      batches.noteConfirmation(() => true);
+      await write(batches, time, 'b', 60_000);
+      assert.ok(batches.choose(network('c'), true).isBatch);
+    }));
+});
