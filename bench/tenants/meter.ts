@@ -1,6 +1,6 @@
 // What a change costs each program of a cluster, with all that follows from it.
 import { setTimeout as delay } from 'node:timers/promises';
-import { allSeconds, processorSeconds, residentMiB } from '../../test/support/expect/cpu-time.ts';
+import { endedChildrenSeconds, residentMiB } from '../../test/support/expect/cpu-time.ts';
 import { median } from '../measurement.ts';
 import { secondsOf } from '../northd-meter.ts';
 import { rounded } from '../runner.ts';
@@ -18,7 +18,7 @@ export interface ChangeCost {
 }
 
 /** The programs rest if together they use less than `cpuMs` in a period. */
-const REST = { periodMs: 400, cpuMs: 12 } as const;
+const REST = { periodMs: 400, cpuMs: 20 } as const;
 
 /** Figures as text. */
 export const told = (parts: ByProgram): string =>
@@ -37,15 +37,11 @@ export class Meter {
     this.#recomputations = recomputations;
   }
 
-  /** Resolves when all programs rest. The API server never does, so it is left out. */
+  /** Resolves when all programs have rested for so many periods. The API server never does, so it is left out. */
   async rest(periods = 1): Promise<void> {
     const used = (): number =>
       Object.entries(this.#cpuMs()).reduce((sum, [name, ms]) => sum + (name === 'API server' ? 0 : ms), 0);
-    for (let quiet = 0; quiet < periods; ) {
-      const before = used();
-      await delay(REST.periodMs);
-      quiet = used() - before < REST.cpuMs ? quiet + 1 : 0;
-    }
+    for (let before = Number.NEGATIVE_INFINITY; used() - before > periods * REST.cpuMs; await delay(periods * REST.periodMs)) before = used();
   }
 
   /** Measures one change. */
@@ -85,7 +81,7 @@ export class Meter {
 
   /** With the programs that an agent has started and that have ended. */
   #cpuMs(): ByProgram {
-    return mapped(this.#programs(), (pid) => 1000 * (secondsOf(pid) + allSeconds(pid) - processorSeconds(pid)));
+    return mapped(this.#programs(), (pid) => 1000 * (secondsOf(pid) + endedChildrenSeconds(pid)));
   }
 }
 

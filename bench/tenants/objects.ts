@@ -140,7 +140,7 @@ export class Objects {
       uplinks: [{ interface: 'eth1', nodeSelector: { matchLabels: edgeLabels } }],
     });
     const physical = { providerNetwork: 'campus', vlan: 100 };
-    await this.#create('Subnet', 'campus', { type: 'External', cidrs: ['198.18.0.0/20'], physical });
+    await this.#create('Subnet', 'campus', { type: 'External', cidrs: ['198.18.0.0/20'], gateways: ['198.18.0.1'], physical });
   }
 
   /** Gives a tenant a NodePort that the nodes serve. */

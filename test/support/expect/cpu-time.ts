@@ -62,6 +62,9 @@ export function allSeconds(pid: number): number {
   return own + ended;
 }
 
+/** Seconds of processor time of the children of a process that have ended. */
+export const endedChildrenSeconds = (pid: number): number => read(pid).ended;
+
 // A daemon with a monitor does its work in a child; what lives below containerd are not its children.
 function timesOf(pid: number): { readonly own: number; readonly ended: number } {
   const { own, ended } = read(pid);
