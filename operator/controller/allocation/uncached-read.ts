@@ -3,7 +3,7 @@
  * Calls at the same time share one read.
  */
 
-import { classLabel } from '../../../src/api/group.ts';
+import { classLabel, labels } from '../../../src/api/group.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { servingClaim } from '../../../src/topology/subnets/claimed-namespaces.ts';
@@ -15,6 +15,9 @@ const READS = 4;
 
 /** The kinds that are read. Each has the printer column `Version`. */
 const KINDS = ['Vpc', 'Subnet', 'NetworkAttachment'] as const;
+
+/** The parts of VpcClaims are left out, or each pod would cost a row for every tenant. The controller has written them itself, and reads the pod's claim. */
+const notParts = { labelSelector: `!${labels.claimNamespace}` } as const;
 
 /** The reads of one process. */
 export class UncachedRead {
@@ -58,12 +61,12 @@ export class UncachedRead {
     await new Promise<void>((resolve) => line.submit(resolve));
   }
 
-  /** All objects of a kind, or none if its watch has brought them all. It usually has. */
+  /** The objects of a kind, or none if its watch has brought them all. It usually has. */
   async #unlessWatched(kind: SourceKind): Promise<readonly KubeObject[]> {
     const { client, feed } = this.#context;
     const { type } = sources[kind];
-    if (feed.holds(kind, await client.newestVersion(type))) return [];
-    return (await client.list<KubeObject>(type)).items;
+    if (feed.holds(kind, await client.newestVersion(type, notParts))) return [];
+    return (await client.list<KubeObject>(type, notParts)).items;
   }
 
   /** An edit of the claim that serves a namespace may have come with the pod. Without such a claim the pod waits anyway. */

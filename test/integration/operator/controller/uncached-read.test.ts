@@ -4,6 +4,7 @@ import { setMaxListeners } from 'node:events';
 import { UncachedRead } from '../../../../operator/controller/allocation/uncached-read.ts';
 import type { StageContext } from '../../../../operator/controller/stage.ts';
 import { Watch } from '../../../../operator/controller/watch.ts';
+import { labels } from '../../../../src/api/group.ts';
 import { KubeClient, type KubeObject, loadConnection } from '../../../../src/kube/index.ts';
 import { silentLog } from '../../../../src/log.ts';
 import { sources } from '../../../../src/model/sources.ts';
@@ -31,7 +32,7 @@ describe('the read before a pod gets its address', function () {
     client = new KubeClient(await loadConnection({ kubeconfig }));
     const [list, watch] = [client.list.bind(client), client.watch.bind(client)];
     client.list = (type, options) => {
-      if (options === undefined) listed.push(type.kind);
+      if (options?.labelSelector !== undefined) listed.push(type.kind);
       return list(type, options);
     };
     client.watch = async function* (type, options) {
@@ -72,6 +73,12 @@ describe('the read before a pod gets its address', function () {
     assert.equal(stored.get('Subnet/uncached'), 1);
     await read.look('default');
     assert.deepEqual([listed, stored.get('Subnet/uncached')], [['Subnet'], 2]);
+  });
+
+  it('reads no parts of VpcClaims, of which every tenant has some', async () => {
+    await patch('Vpc', 'uncached', { metadata: { labels: { [labels.claimNamespace]: 'team' } } });
+    await read.look('default');
+    assert.ok(!listed.includes('Vpc'));
   });
 
   it('does not rely on the watch of a kind without the column Version, as in the definitions of an earlier release', async () => {
