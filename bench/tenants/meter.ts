@@ -41,7 +41,12 @@ export class Meter {
   async rest(periods = 1): Promise<void> {
     const used = (): number =>
       Object.entries(this.#cpuMs()).reduce((sum, [name, ms]) => sum + (name === 'API server' ? 0 : ms), 0);
-    for (let before = Number.NEGATIVE_INFINITY; used() - before > periods * REST.cpuMs; await delay(periods * REST.periodMs)) before = used();
+    for (
+      let before = Number.NEGATIVE_INFINITY;
+      used() - before > periods * REST.cpuMs;
+      await delay(periods * REST.periodMs)
+    )
+      before = used();
   }
 
   /** Measures one change. */

@@ -136,11 +136,17 @@ export class Objects {
   async addEdge(nodes: readonly string[]): Promise<void> {
     for (const node of nodes)
       await this.#api.call('PATCH', `/api/v1/nodes/${node}`, { metadata: { labels: edgeLabels } });
+    await this.#patch('VpcClass', className, { vpc: { exposedNodeSelector: { matchLabels: edgeLabels } } });
     await this.#create('ProviderNetwork', 'campus', {
       uplinks: [{ interface: 'eth1', nodeSelector: { matchLabels: edgeLabels } }],
     });
     const physical = { providerNetwork: 'campus', vlan: 100 };
-    await this.#create('Subnet', 'campus', { type: 'External', cidrs: ['198.18.0.0/20'], gateways: ['198.18.0.1'], physical });
+    await this.#create('Subnet', 'campus', {
+      type: 'External',
+      cidrs: ['198.18.0.0/20'],
+      gateways: ['198.18.0.1'],
+      physical,
+    });
   }
 
   /** Gives a tenant a NodePort that the nodes serve. */

@@ -207,7 +207,10 @@ export class KubeClient {
   }
 
   /** The version of the object that changed last, from the quorum. Undefined unless the kind has the printer column `Version`. */
-  async newestVersion(type: ResourceType, options: CallOptions & Pick<ListOptions, 'labelSelector'> = {}): Promise<string | undefined> {
+  async newestVersion(
+    type: ResourceType,
+    options: CallOptions & Pick<ListOptions, 'labelSelector'> = {},
+  ): Promise<string | undefined> {
     const path = `${resourcePath(this.#served(type))}${query({ includeObject: 'None', labelSelector: options.labelSelector })}`;
     const table = await this.#call('list', type, { method: 'GET', path, accept: tableType }, options);
     return newestVersionIn(table as Table);
