@@ -20,6 +20,8 @@ export interface LineObserver {
   refused?(owner: Owner, error: Refusal): void;
   /** Deletions are withheld until a second list agrees (law 11): their number, and one owner. */
   deletionsWithheld?(count: number, example: Owner): void;
+  /** A pass has ended without writing, because the consumer has yet to confirm the deletion of a row that is wanted again. */
+  postponed?(): void;
   passed?(): void;
 }
 

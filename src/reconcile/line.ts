@@ -333,6 +333,7 @@ export class Line<Inputs extends LineInputs> {
         for (const { owner } of changes) if (this.#unconfirmed.has(owner)) this.#states.realised(owner, false);
         this.#drain();
         if (postponed.request) await this.#whileDraining(transactFenced([postponed.request], options));
+        this.#options.observer?.postponed?.();
         return;
       }
       const started = performance.now();

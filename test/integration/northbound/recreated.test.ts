@@ -45,10 +45,16 @@ describe('objects that are created again while ovn-northd is busy', function () 
   let life: ControllerLine;
   let northd: Northd;
   let epoch = 0;
+  let isPostponed = false;
   let expected: ReadonlySet<string>;
 
   const newLeader = () => {
-    life = new ControllerLine({ endpoint: bed.endpoint, epoch: ++epoch, withNorthd: true });
+    const observer = {
+      postponed: () => {
+        isPostponed = true;
+      },
+    };
+    life = new ControllerLine({ endpoint: bed.endpoint, epoch: ++epoch, withNorthd: true, observer });
     life.put(...objects);
     return life.start();
   };
@@ -80,17 +86,12 @@ describe('objects that are created again while ovn-northd is busy', function () 
     let creation: Promise<unknown> | undefined;
     await northd.whileHeld(async () => {
       await remove();
-      life.sent.length = 0;
+      isPostponed = false;
       let isDone = false;
       creation = create().finally(() => {
         isDone = true;
       });
-      await eventually(
-        'the controller writes',
-        20,
-        async () =>
-          isDone || life.sent.some((each) => 'mutations' in each && each.mutations[0]?.[0] === 'nb_cfg') || undefined,
-      );
+      await eventually('the controller writes or waits', 20, async () => isDone || isPostponed || undefined);
     });
     await creation;
     await eventually('ovn-northd confirms', 20, async () => {
