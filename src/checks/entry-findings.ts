@@ -7,7 +7,7 @@ import type { ManifestObject } from '../manifests/documents.ts';
 import { hasRequirements } from '../model/kubernetes/selector.ts';
 import { keyOf } from '../model/meta.ts';
 import { entriesFor, requestedServices, type ServiceEntry, type ServiceList } from '../model/service-entries.ts';
-import { overlaps, parseCidr } from '../net/cidr.ts';
+import { isWithin, overlaps, parseCidr } from '../net/cidr.ts';
 import { clientAliasRanges, internalRanges } from '../net/internal-ranges.ts';
 import { listedIn } from '../preview/assumed-services.ts';
 import { type Mention, mentionsIn } from '../preview/plan/reach-probes.ts';
@@ -43,7 +43,7 @@ export function entryFindings(
 }
 
 /** The Vpc of a namespace's pods, if nodes have no route into it. */
-function privateVpcOf({ world }: Simulation, namespace: string) {
+export function privateVpcOf({ world }: Simulation, namespace: string) {
   const name = world.get('Subnet', world.derive(servingNamespace, namespace)[0] ?? '')?.spec.vpc;
   return name === undefined || world.derive(isAttachedToNodes, name) ? undefined : world.get('Vpc', name);
 }
@@ -203,7 +203,14 @@ function* closedExposedServices(simulation: Simulation, object: ManifestObject):
     const keepsClients = externalTrafficPolicy === 'Local' || selector === undefined;
     const isForClients = (rule: Mention): boolean =>
       keepsClients ? rule.blocks.length > 0 : hasRangeOf(rule, internalRanges.serviceLink);
-    if (isClosed(simulation, key, isForClients))
+    const isForHosts = ({ blocks }: Mention): boolean =>
+      blocks.some(({ cidr }) => !Object.values(internalRanges.serviceLink).some((range) => isWithin(cidr, range)));
+    if (externalTrafficPolicy === 'Local' && isClosed(simulation, key, isForHosts))
+      yield {
+        code: 'ServiceClosed',
+        message: `Service ${key} has externalTrafficPolicy: Local, so its clients keep their addresses, and no rule of its pods admits these. Call connections.allowFrom(Peer.cidr(range), port).`,
+      };
+    else if (isClosed(simulation, key, isForClients))
       yield {
         code: 'ServiceClosed',
         message: `Service ${key} is exposed, but no rule of its pods admits the nodes that forward its clients. Call connections.allowFrom(Peer.nodes(), port).`,

@@ -10,6 +10,7 @@ import { egressFindings } from './egress-findings.ts';
 import { entryFindings } from './entry-findings.ts';
 import { equalNameFindings, lintFindings } from './lint-findings.ts';
 import { checkOptions, listOf } from './options.ts';
+import { pathFindings } from './path-findings.ts';
 import { portFindings } from './port-findings.ts';
 import { tierRefusals } from './role-findings.ts';
 import { ruleFindings } from './rule-findings.ts';
@@ -103,6 +104,7 @@ function findingsOf(app: IConstruct): readonly AppFinding[] {
     ...egressFindings(model, simulation),
     ...portFindings(model, simulation),
     ...entryFindings(model, simulation, existing),
+    ...pathFindings(model, simulation),
     ...dnsFindings(model, simulation),
   ]);
   return found;

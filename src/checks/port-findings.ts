@@ -8,7 +8,7 @@ import { portsOfRule } from '../model/policies/group-ports.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { AppFinding, AppModel } from './app-model.ts';
-import { namespaceOf } from './app-objects.ts';
+import { namespaceOf, valuesAt } from './app-objects.ts';
 import { selectedPods } from './routes.ts';
 
 /** The ports of a group's members, as `TCP 443`. */
@@ -48,15 +48,22 @@ export function portFindings({ objects }: AppModel, simulation: Simulation): rea
   });
 }
 
+/** The facts of a pod have only the ports with a name or a `hostPort`. */
+function containerPortsOf({ spec }: ManifestObject): readonly string[] {
+  type Declared = { readonly protocol?: string; readonly containerPort?: number };
+  const ports = valuesAt([spec?.containers, spec?.initContainers], ['ports']).flat() as readonly Declared[];
+  return ports.map(({ protocol = 'TCP', containerPort }) => `${protocol} ${containerPort}`);
+}
+
 function declaredPorts(
-  { world }: Simulation,
+  { world, objects }: Simulation,
   namespace: string,
   group: string,
   services: readonly ManifestObject[],
 ): DeclaredPorts {
   const selector = world.get('SecurityGroup', `${namespace}/${group}`)?.spec.podSelector;
   const members = selectedPods(world, namespace, selector).map((key) => {
-    const { labels, ports } = world.get('Pod', key)!;
+    const { labels } = world.get('Pod', key)!;
     const served = services
       .map(({ spec }) => (spec ?? {}) as ServiceSpec)
       .flatMap((spec) => (spec.selector && selects({ matchLabels: spec.selector }, labels) ? (spec.ports ?? []) : []));
@@ -64,7 +71,7 @@ function declaredPorts(
       typeof targetPort === 'number' ? `${protocol} ${targetPort}` : [],
     );
     return {
-      listening: [...ports.map(({ protocol, port }) => `${protocol} ${port}`), ...targets],
+      listening: [...containerPortsOf(objects.get(`Pod/${key}`)!), ...targets],
       ofServices: served.map(({ protocol = 'TCP', port }) => `${protocol} ${port}`),
     };
   });

@@ -205,6 +205,51 @@ const warnings: Mistakes = {
     ],
     /swap the two groups.*\(NoMatchingPort\)/,
   ],
+  'a rule with the wrong protocol for a container without a Service': [
+    ({ chart }) =>
+      workload(chart, 'shop/api', { tier: 'api' }).addJsonPatch(
+        JsonPatch.add('/spec/template/spec/containers/0/ports', [{ containerPort: 8080, protocol: 'UDP' }]),
+      ),
+    /allows TCP 8080, but its pods declare only UDP 8080/,
+  ],
+  'a rule for a namespace that is no client': [
+    ({ shop, api }) => [
+      shop.allowPlatform(clients),
+      api.connections.allowFrom(Peer.namespace('traefik'), Port.tcp(8080)),
+    ],
+    /admits namespace traefik.*\(NoPath\)/,
+  ],
+  'a load balancer without a Gateway or the nodes': [
+    ({ chart, shop }) => [
+      shop.gateway!.addJsonPatch(JsonPatch.replace('/spec/external', { nodeAddress: true })),
+      service(chart, 'api', 'LoadBalancer'),
+    ],
+    /No client outside.*\(ServiceNotExposed\)/,
+  ],
+  'a Local Service that admits only the nodes': [
+    ({ chart, shop, api }) => {
+      service(chart, 'api', 'NodePort').addJsonPatch(JsonPatch.add('/spec/externalTrafficPolicy', 'Local'));
+      shop.exposeService('api');
+      api.connections.allowFrom(Peer.nodes(), Port.tcp(8080));
+    },
+    /keep their addresses.*\(ServiceClosed\)/,
+  ],
+  'a webhook that the API server cannot call': [
+    ({ chart }) =>
+      new ApiObject(chart, 'hook', {
+        apiVersion: 'admissionregistration.k8s.io/v1',
+        kind: 'ValidatingWebhookConfiguration',
+        webhooks: [{ clientConfig: { service: { namespace: 'shop', name: service(chart, 'api').name } } }],
+      }),
+    /servicesForNodes.*\(NoPath\)/,
+  ],
+  'a hostPort': [
+    ({ chart }) =>
+      workload(chart, 'shop/api', { tier: 'api' }).addJsonPatch(
+        JsonPatch.add('/spec/template/spec/containers/0/ports', [{ containerPort: 8080, hostPort: 80 }]),
+      ),
+    /hostPort 80 .*\(NoPath\)/,
+  ],
   'a network in the namespace default': [
     ({ chart }) => threeTiers(chart, 'b', { namespace: 'default' }),
     /\(CommonNamespace\)/,
