@@ -11,6 +11,7 @@ import { privateRanges } from '../net/private-ranges.ts';
 import { usualServices } from '../preview/assumed-services.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { isAttachedToNodes } from '../topology/join-network/join-network.ts';
+import { peersOf } from '../topology/peerings/peerings.ts';
 import { isReachedByNodes } from '../topology/services/service-vpcs.ts';
 import { acceptedSubnetsOf } from '../topology/subnets/subnets.ts';
 import { knownPod } from './unknown-facts.ts';
@@ -115,6 +116,9 @@ export function whyClassDecides(model: AppModel, simulation: Simulation, pod: Pl
 /** Why two ends without a common family may have one in the cluster. The text continues "because". */
 export function whyFamilyUnknown(model: AppModel, simulation: Simulation, from: End, to: End): string | undefined {
   const pod = [from.pod, to.pod].find((each) => each && hasAssumedClass(model, simulation, each.vpc));
-  const mayConnect = pod && ((from.pod && to.pod) || leaves(pod) || inherits(simulation, pod));
+  if (!pod) return undefined;
+  const other = (pod === from.pod ? to : from).pod;
+  const near = [pod.vpc, defaultName, ...simulation.world.derive(peersOf, pod.vpc).map(({ vpc }) => vpc)];
+  const mayConnect = other ? near.includes(other.vpc) : leaves(pod) || inherits(simulation, pod);
   return mayConnect ? `the VpcClass may give Subnet ${pod.subnet} an IPv6 range. ${describeClass}` : undefined;
 }

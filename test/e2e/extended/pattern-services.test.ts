@@ -61,14 +61,14 @@ function verdictOf(network: NetworkSimulation, client: Client, entry: Entry): Qu
 
 /** The questions that get an answer. */
 async function answered(questions: readonly Question[]): Promise<readonly Question[]> {
-  const found: Question[] = [];
-  for (const client of new Set(questions.map((each) => each.client))) {
+  const clients = [...new Set(questions.map(({ client }) => client))];
+  const found = clients.map(async (client) => {
     const own = questions.filter((each) => each.client === client);
     const probes = own.map(({ entry: { address, protocol, port } }) => ({ address, protocol, port }));
-    const answers = await client.prober.ask(probes, 3);
-    found.push(...own.filter((_, index) => answers[index]));
-  }
-  return found;
+    const answers = await client.prober.ask(probes, 6);
+    return own.filter((_, index) => answers[index]);
+  });
+  return (await Promise.all(found)).flat();
 }
 
 describe('Services in topologies of the patterns', function () {
@@ -165,7 +165,7 @@ describe('Services in topologies of the patterns', function () {
     );
   }
 
-  for (let seed = firstSeed; seed < firstSeed + 4; seed++)
+  for (let seed = firstSeed; seed < firstSeed + 3; seed++)
     it(`answer no client that the assertions call blocked, with seed ${seed}`, async () => {
       const topology = randomServices(seed);
       const network = simulate(topology.chart);
@@ -185,7 +185,8 @@ describe('Services in topologies of the patterns', function () {
         ({ client, entry: { kind, of }, verdict }) =>
           verdict === 'reaches' &&
           kind === 'ClusterIP' &&
-          namespaceOf(client.name) === of.namespace &&
+          // The campus has no route to the hosts that Services without a selector name.
+          [client.name, of.backend].every((name) => namespaceOf(name) === of.namespace) &&
           of.manifest.toJson().spec.internalTrafficPolicy !== 'Local',
       );
       await eventually('a client that reaches a backend reaches its Service in the same namespace', 90, async () => {

@@ -145,8 +145,10 @@ export function randomServices(seed: number) {
 
   for (const name of ['proxy', 'vault']) {
     const pod = addPod(common, name, false);
-    for (const service of [`${name}-1`, `${name}-2`]) addAnyService(pod, service, false);
-    if (name === 'vault') addService(common, listed.name, pod, {});
+    // The proxy admits everybody, and has a Service of each kind.
+    for (const number of name === 'proxy' ? [1, 2, 3, 4, 5] : [1, 2]) addAnyService(pod, `${name}-${number}`, false);
+    if (name === 'proxy') continue;
+    addService(common, listed.name, pod, {});
     const from = pick([[{ podSelector: {} }], [{ ipBlock: { cidr: pick(clientRanges) } }], undefined, undefined]);
     add('networking.k8s.io/v1', 'NetworkPolicy', common, name, {
       spec: { podSelector: { matchLabels: pod.labels }, ingress: [{ ...(from && { from }) }] },
