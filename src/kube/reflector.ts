@@ -42,6 +42,12 @@ const HEAD_DEADLINE_MS = 5_000;
 /** How long a copy waits for events that another one has got. */
 const CATCH_UP = { times: 25, pauseMs: 10 } as const;
 
+/**
+ * From this many objects on, a barrier gets a bookmark faster than a new list. The server sends one about two seconds before a watch times
+ * out (`nextBookmarkTime` in its watch cache), and its timer for that ticks once a second.
+ */
+const BOOKMARK = { fromObjects: 2000, timeoutSeconds: 3 } as const;
+
 const END_OF_INITIAL_EVENTS = 'k8s.io/initial-events-end';
 
 /** The copy of one collection, kept up to date by WatchList, or by list + watch where the server has no WatchList. */
@@ -63,6 +69,8 @@ export class Reflector<T extends KubeObject> {
   /** A new list is needed before the next watch: at the start, after 410, when a barrier asks. */
   #incomplete = true;
   #complete = false;
+  /** A barrier waits for the bookmark of a short watch. */
+  #wantsBookmark = false;
   /** When contact with the server was lost; undefined while a watch is open, and after a list. */
   #lostAt: Instant | undefined;
   /** The version that the copy had when it became doubtful whether the server still has it; the next list tells. */
@@ -170,8 +178,8 @@ export class Reflector<T extends KubeObject> {
    * A quorum list of one object tells the store's present version. The store counts all resources with one number, so on a
    * quiet collection no event will ever bring the copy there, and bookmarks come once a minute at best and never with an
    * etcd that can't be asked for its progress. Then the collection is listed again (from the quorum) and only differences
-   * are reported. The alternative, a watch with a short timeout, which makes a bookmark due, takes 2
-   * to 2.7 s and brings none with etcd 3.4.
+   * are reported. A large collection first tries a watch with a short timeout, which makes a bookmark due. That takes 2 to 2.7 s,
+   * and brings none with etcd 3.4.
    */
   async barrier(signal?: AbortSignal): Promise<void> {
     const before = this.#version;
@@ -186,7 +194,10 @@ export class Reflector<T extends KubeObject> {
     }
     if (this.#unknown) this.retryNow();
     if (before !== undefined && compareVersions(target, before) < 0) this.#doubt();
-    if (!this.#reached(target)) this.#listAnew('a barrier asks for a newer version than the watch has brought');
+    if (!this.#reached(target)) {
+      if (this.size >= BOOKMARK.fromObjects && this.holds('0')) this.#askForBookmark();
+      else this.#listAnew('a barrier asks for a newer version than the watch has brought');
+    }
     await this.#wait(target, signal);
   }
 
@@ -247,6 +258,12 @@ export class Reflector<T extends KubeObject> {
     this.#session?.abort(new SessionEnded(why));
   }
 
+  #askForBookmark(): void {
+    if (this.#incomplete || this.#wantsBookmark) return;
+    this.#wantsBookmark = true;
+    this.#session?.abort(new SessionEnded('a barrier asks for a bookmark'));
+  }
+
   async #run(stopped: AbortSignal): Promise<void> {
     const backoff = new Backoff(200, 30_000);
     while (!stopped.aborted) {
@@ -302,6 +319,7 @@ export class Reflector<T extends KubeObject> {
     /** Whether the list is still under way. */
     let listing = this.#incomplete;
     if (listing) this.#beginList();
+    const isShort = this.#wantsBookmark && !listing;
     const staleAfterMs = this.#options.staleAfterMs ?? 240_000;
     const silence = () => session.abort(new Silence(`${this.type.plural}: the watch is silent`, listing));
     let timer = setTimeout(silence, listing ? Math.min(INITIAL_SILENCE_MS, staleAfterMs) : staleAfterMs);
@@ -313,7 +331,7 @@ export class Reflector<T extends KubeObject> {
       lean: true,
       ...(listing ? { sendInitialEvents: true } : { resourceVersion: this.#version }),
       // Spread over five minutes, so that the watches of many processes do not all end at once.
-      timeoutSeconds: 300 + Math.floor(Math.random() * 300),
+      timeoutSeconds: isShort ? BOOKMARK.timeoutSeconds : 300 + Math.floor(Math.random() * 300),
       onOpen: () => {
         this.#state.opened();
         if (!listing) this.#lostAt = undefined;
@@ -333,9 +351,14 @@ export class Reflector<T extends KubeObject> {
         }
       }
       signal.throwIfAborted();
+      if (isShort) throw new SessionEnded('the short watch is over');
       if (listing || !this.#state.isProven) throw new EarlyEnd(`watch ${this.type.plural}: the server ended it early`);
     } finally {
       clearTimeout(timer);
+      if (isShort) {
+        this.#wantsBookmark = false;
+        if (this.#waiters.awaited !== undefined) this.#incomplete = true;
+      }
     }
   }
 
@@ -408,6 +431,7 @@ export class Reflector<T extends KubeObject> {
     this.#lostAt = undefined;
     this.#doubted = undefined;
     this.#incomplete = false;
+    this.#wantsBookmark = false;
     this.#unknown = false;
     this.#complete = true;
     this.#failedWatchLists = 0;

@@ -435,6 +435,26 @@ describe('the reflector at a scripted server', () => {
     assert.equal(reflector.version, '50');
   });
 
+  for (const hasBookmark of [true, false])
+    it(`passes a barrier on many objects ${hasBookmark ? 'by a bookmark' : 'by a list if no bookmark comes'}`, async () => {
+      const many = Array.from({ length: 2000 }, (_, index) => added(`p${index}`, 3)).join('');
+      const bookmark = `${JSON.stringify({ type: 'BOOKMARK', object: { metadata: { resourceVersion: '50' } } })}\n`;
+      let lists = 0;
+      const { reflector } = await reflect({
+        list: (_number, response) => json(response, 200, list(50)),
+        watch: (_number, response) => {
+          const url = response.req.url ?? '';
+          if (url.includes('sendInitialEvents=true')) response.write(many + complete(lists++ === 0 ? 9 : 50));
+          else if (/timeoutSeconds=3\b/.test(url)) response.end(added('late', 45) + (hasBookmark ? bookmark : ''));
+          else response.flushHeaders();
+        },
+      });
+      await reflector.synced(patience());
+      await reflector.barrier(patience());
+      assert.deepEqual([reflector.version, lists], ['50', hasBookmark ? 1 : 2]);
+      assert.equal(reflector.get('n/late') !== undefined, hasBookmark);
+    });
+
   it('passes a barrier at once when the watch has brought its version', async () => {
     const { server, reflector } = await reflect({
       list: (_number, response) => json(response, 200, list(50)),
