@@ -1,5 +1,5 @@
 /**
- * How long a change of OVN_Northbound takes to arrive: at ovn-northd, and at the last node. Each transaction of the controller raises `nb_cfg` in
+ * How long a change of OVN_Northbound takes to arrive: at ovn-northd, and at the last node. The controller raises `nb_cfg` in
  * NB_Global; ovn-northd repeats the number in `sb_cfg`, and the number of the slowest node in `hv_cfg`.
  */
 import { databaseLagAnnotation } from '../../../src/api/group.ts';
