@@ -154,6 +154,8 @@ export class Transport implements HttpTransport {
 
   async #begin(request: HttpRequest, pool: () => HttpAgent, encoding: 'gzip' | 'identity'): Promise<Exchange> {
     request.signal?.throwIfAborted();
+    // The last look at the fence ends the connection if it refuses, so many refused writes would cost a handshake each.
+    if (request.gate?.() === false) throw fenced(request);
     const started = performance.now();
     await this.#reload();
     const headers: Record<string, string | string[] | number> = {
@@ -197,6 +199,9 @@ export class Transport implements HttpTransport {
     return exchange;
   }
 }
+
+const fenced = ({ method, path }: HttpRequest): KubeError =>
+  new KubeError(`${method} ${path}: refused here, this process may not write now`, { reason: 'Fenced', executed: 'no' });
 
 /** One request in progress. It can be ended by its deadline, its signal or the fence, and knows whether anything was sent. */
 class Exchange {
@@ -242,12 +247,7 @@ class Exchange {
   /** The connection stands: the last look at the fence, then everything goes out. */
   transmit(): void {
     if (this.#request.gate?.() === false) {
-      this.#kill(
-        new KubeError(`${this.#request.method} ${this.#request.path}: refused here, this process may not write now`, {
-          reason: 'Fenced',
-          executed: 'no',
-        }),
-      );
+      this.#kill(fenced(this.#request));
       return;
     }
     this.#sent = true;

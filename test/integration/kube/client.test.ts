@@ -124,6 +124,7 @@ describe('the client at a real API server', () => {
     const fenced = await adminClient({ fence: () => up });
     const made = await fenced.create<ConfigMap>(configMaps, configMap(namespace, 'fenced', { x: '1' }));
     up = false;
+    const opened = fenced.connectionsOpened;
     const refused = (error: KubeError) => error.reason === 'Fenced' && error.executed === 'no';
     await assert.rejects(fenced.create(configMaps, configMap(namespace, 'other')), refused);
     await assert.rejects(fenced.replace(configMaps, made), refused);
@@ -131,6 +132,7 @@ describe('the client at a real API server', () => {
     await assert.rejects(fenced.delete(configMaps, made.metadata), refused);
     const read = await fenced.get<ConfigMap>(configMaps, made.metadata);
     assert.equal(read.metadata.resourceVersion, made.metadata.resourceVersion);
+    assert.equal(fenced.connectionsOpened, opened, 'a refusal costs no connection');
     await fenced.patch(configMaps, made.metadata, { data: { x: '3' } }, { unfenced: true });
   });
 
