@@ -50,7 +50,6 @@ async function measure(
   await scene.startController();
   await scene.startAgents();
   await trials.settle();
-  await scene.meter.rest(10);
   const plain = await trials.newTenant();
   let plainEarlier: ChangeCost | undefined;
   if (release !== undefined) {
@@ -58,7 +57,6 @@ async function measure(
     await scene.stopPrograms();
     await scene.startController(release);
     if (withEarlierAgents) await scene.startAgents(release);
-    await scene.meter.rest(10);
     plainEarlier = await trials.newTenant();
     await scene.stopPrograms();
     await scene.startController();

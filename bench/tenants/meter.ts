@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { endedChildrenSeconds, residentMiB } from '../../test/support/expect/cpu-time.ts';
 import { median } from '../measurement.ts';
 import { secondsOf } from '../northd-meter.ts';
-import { rounded } from '../runner.ts';
+import { rounded, step } from '../runner.ts';
 
 /** A figure for each program. */
 export type ByProgram = Readonly<Record<string, number>>;
@@ -20,6 +20,12 @@ export interface ChangeCost {
 /** The programs rest if together they use less than `cpuMs` in a period. */
 const REST = { periodMs: 400, cpuMs: 20 } as const;
 
+/** One period of the agents' probes. */
+const IDLE_SECONDS = 15;
+
+/** The controller would write changes that come closer together in one transaction. */
+const SERIES_GAP_MS = 600;
+
 /** Figures as text. */
 export const told = (parts: ByProgram): string =>
   Object.entries(parts)
@@ -30,6 +36,8 @@ export const told = (parts: ByProgram): string =>
 export class Meter {
   readonly #programs: () => ByProgram;
   readonly #recomputations: () => Promise<number>;
+  /** The milliseconds of CPU time that each program uses in a second without any change. */
+  #idleMs: ByProgram = {};
 
   /** @param programs their process ids */
   constructor(programs: () => ByProgram, recomputations: () => Promise<number>) {
@@ -49,6 +57,15 @@ export class Meter {
       before = used();
   }
 
+  /** Measures what the programs use without any change. Later figures leave that out, because a change takes longer beside more tenants. */
+  async calibrate(): Promise<void> {
+    await this.rest(10);
+    const before = this.#cpuMs();
+    await delay(IDLE_SECONDS * 1000);
+    this.#idleMs = mapped(this.#cpuMs(), (ms, name) => (ms - before[name]!) / IDLE_SECONDS);
+    step(`CPU ms in a second without changes: ${told(this.#idleMs)}`);
+  }
+
   /** Measures one change. */
   async of(change: () => Promise<unknown>): Promise<ChangeCost> {
     await this.rest();
@@ -57,19 +74,28 @@ export class Meter {
     await change();
     const seconds = (performance.now() - started) / 1000;
     await this.rest();
-    const cpuMs = mapped(this.#cpuMs(), (ms, name) => ms - (before[name] ?? 0));
+    const elapsed = (performance.now() - started) / 1000;
+    const cpuMs = mapped(this.#cpuMs(), (ms, name) => Math.max(0, ms - (before[name] ?? 0) - elapsed * (this.#idleMs[name] ?? 0)));
     return { cpuMs, seconds, recomputations: (await this.#recomputations()) - recomputations };
+  }
+
+  /** The mean of some small changes that follow each other. One of them alone costs less than the programs' periodic work. */
+  async ofSeries(count: number, change: (index: number) => Promise<unknown>): Promise<ChangeCost> {
+    const { cpuMs, seconds, recomputations } = await this.of(async () => {
+      for (let index = 0; index < count; index++) await Promise.all([change(index), delay(SERIES_GAP_MS)]);
+    });
+    return { cpuMs: mapped(cpuMs, (ms) => ms / count), seconds: seconds / count, recomputations };
   }
 
   /** The medians of some changes of one sort, and the most recomputations that one of them caused. */
   async ofEach(
     rounds: number,
     change: (round: number) => Promise<unknown>,
-    before?: () => Promise<void>,
+    before: () => Promise<void>,
   ): Promise<ChangeCost> {
     const costs: ChangeCost[] = [];
     for (let round = 0; round < rounds; round++) {
-      await before?.();
+      await before();
       costs.push(await this.of(() => change(round)));
     }
     return {

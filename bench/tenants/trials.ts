@@ -20,6 +20,9 @@ const RESIDENTS = 10;
 /** Simulated nodes that run clients of the platform access. As many serve exposed Services, with the edge. */
 const PLATFORM_NODES = 3;
 
+/** How many small changes are measured together. */
+const SERIES = 10;
+
 /** The claims of a burst, and the time within which they arrive. */
 export const burst = { claims: 100, ms: 10_000 } as const;
 
@@ -60,7 +63,7 @@ export class Trials {
 
   /** Gives every tenant platform access, and every tenth an exposed Service or a Gateway. */
   async connectToPlatform(): Promise<void> {
-    const { objects, meter, chassis } = this.#scene;
+    const { objects, chassis } = this.#scene;
     step('platform access, exposed Services and Gateways');
     await objects.addEdge([edge, ...upTo(PLATFORM_NODES - 1, simulatedNode)]);
     await objects.addPlatformAccess(PLATFORM_NODES);
@@ -73,27 +76,29 @@ export class Trials {
     for (const tenant of withGateway) await objects.untilGatewayIsReady(tenant);
     await until('the service links are bound', () => chassis.bound('services/') >= exposing.length * PLATFORM_NODES);
     await objects.untilClaimIsReady(this.#tenants - 1);
-    await meter.rest(10);
   }
 
   /** A namespace with its claim, until that is Ready. */
-  newTenant(): Promise<ChangeCost> {
-    return this.#each('a new tenant', () => this.#scene.objects.addNetwork(this.#nextNew++), true);
+  async newTenant(): Promise<ChangeCost> {
+    const { meter, objects } = this.#scene;
+    await meter.calibrate();
+    const add = (): Promise<void> => objects.addNetwork(this.#nextNew++);
+    return report('a new tenant', await meter.ofEach(this.#rounds, add, () => this.#pause()));
   }
 
   newPod(): Promise<ChangeCost> {
-    return this.#each('a pod', (round) => this.#scene.objects.addPod(this.#oldTenant(), 'web99', round));
+    return this.#series('a pod', (round) => this.#scene.objects.addPod(this.#oldTenant(), 'web99', round));
   }
 
   newClient(): Promise<ChangeCost> {
-    return this.#each("a client that is not its node's first", (round) =>
+    return this.#series("a client that is not its node's first", (round) =>
       this.#scene.objects.addClient(`more${round}`, 0),
     );
   }
 
   newService(): Promise<ChangeCost> {
     const { objects } = this.#scene;
-    return this.#each('a Service', (round) => objects.addService(this.#oldTenant(), 'web2', `10.96.1.${round + 1}`));
+    return this.#series('a Service', (round) => objects.addService(this.#oldTenant(), 'web2', `10.96.1.${round + 1}`));
   }
 
   /** Its objects and its chassis. */
@@ -202,9 +207,8 @@ export class Trials {
     return memory;
   }
 
-  async #each(what: string, change: (round: number) => Promise<unknown>, isNetwork = false): Promise<ChangeCost> {
-    const before = isNetwork ? () => this.#pause() : undefined;
-    return report(what, await this.#scene.meter.ofEach(this.#rounds, change, before));
+  async #series(what: string, change: (index: number) => Promise<unknown>): Promise<ChangeCost> {
+    return report(what, await this.#scene.meter.ofSeries(SERIES, change));
   }
 
   /** After a new network the controller leaves ovn-northd alone for a while, which grows with the tenants. A single tenant comes later than that. */
