@@ -86,6 +86,51 @@ const sections: Readonly<Record<string, readonly Paragraph[]>> = {
         `When the simulated pods were in the private Vpcs of other tenants, the node needed **${ours}**. In a cluster with only 100 pods, the same node needed ${baseline}.`,
     },
   ],
+  'What do many tenants cost?': [
+    {
+      item: 'tenants',
+      what: /^Time until a new tenant's first pods/,
+      text: ({ ours, baseline, size }) =>
+        `This benchmark runs ${size('TENANTS')} tenants on ${size('NODES')} simulated nodes and two real ones. Each tenant has a VpcClaim with two Subnets, ten pods, two Services and two NetworkPolicies. ` +
+        'Pods on three nodes have [platform access](../guides/platform-access.md) to all tenants, and a tenth of the tenants have an exposed Service or a Gateway. A second cluster has a tenth as many tenants. The databases are not replicated.\n\n' +
+        `From the creation of a new tenant's namespace and VpcClaim, it took **${ours}** until two of its pods reached each other. In the smaller cluster, it took ${baseline}.`,
+    },
+    {
+      item: 'tenants',
+      what: /^Time until a tenant's first pod on a node/,
+      text: ({ ours, baseline }) =>
+        `When an existing tenant started its first pod on a node, that pod had its first reply after **${ours}**, and after ${baseline} in the smaller cluster.`,
+    },
+    {
+      item: 'tenants',
+      what: /behind a new tenant/,
+      text: ({ ours, baseline }) =>
+        `A further pod on that node needed ${baseline}. If the pod came just after another tenant's new network, it needed **${ours}**.`,
+    },
+    {
+      item: 'tenants',
+      what: /behind the check/,
+      text: ({ ours }) => `Just after the start of [the check of ovn-northd](../operate/northd-check.md), it needed **${ours}**.`,
+    },
+    {
+      item: 'tenants',
+      what: /burst \(longest\)/,
+      text: ({ ours }) => `While 100 VpcClaims arrived within ten seconds, the slowest such pod needed **${ours}**.`,
+    },
+    ...Object.entries({
+      controller: 'The controller',
+      'ovn-northd': 'ovn-northd',
+      southbound: 'The server of the southbound database',
+      'ovn-controller': 'On a node with pods of 13 tenants, ovn-controller',
+      agent: "That node's agent",
+    }).map(
+      ([program, name]): Paragraph => ({
+        item: 'tenants',
+        what: new RegExp(`^Memory of ${program} beside`),
+        text: ({ ours, baseline }) => `${name} used **${ours}** of memory, and ${baseline} in the smaller cluster.`,
+      }),
+    ),
+  ],
   'How long does recovery take?': [
     {
       item: 'restart',

@@ -102,7 +102,7 @@ const table = {
       'If only a firewall outside the cluster protects such an address, set loadBalancerSourceRanges in its Service. "subnetes plan" shows the Services that open.',
   },
   exposedNodePorts: {
-    since: '0.4.5',
+    since: '0.4.6',
     old: "The pods of a private Vpc reach its NodePorts at the address of every node, even with exposedNodeSelector. OVN's flows for that grow with Services times nodes.",
     new: 'With exposedNodeSelector, the pods reach these NodePorts only at the selected nodes, as external clients do.',
     before: 'Pods that call such a NodePort at another node must use the ClusterIP instead.',
