@@ -25,6 +25,9 @@ const GRANT_INTERVAL_MS = 5000;
 /** Milliseconds after which grants that had to wait, or could not be written, are tried again. */
 const RETRY_MS = 1000;
 
+/** Each claim takes seven writes. With more at once, a burst of claims makes the API server slow for the calls that a new pod waits for. */
+const CLAIMS_AT_ONCE = 4;
+
 /** The claims of one installation. */
 export class VpcClaims {
   readonly #context: StageContext;
@@ -38,7 +41,7 @@ export class VpcClaims {
     this.#events = events;
     this.#context = context;
     this.#firstGrants = new FirstGrants(context);
-    this.#stage = new Stage('claims', context)
+    this.#stage = new Stage('claims', context, { concurrency: CLAIMS_AT_ONCE })
       // All grants have one key in the queue, so each batch is decided when the one before it is in the store.
       .add<readonly NewGrant[]>({
         kind: 'NetworkConfig',
