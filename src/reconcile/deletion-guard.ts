@@ -72,6 +72,8 @@ export class DeletionGuard {
   /** Whether the rows of an owner that is not there must stay for now. */
   withholds(owner: Owner): boolean {
     if (this.#confirmed || !this.#options.confirm) return false;
+    // A row that nobody wants stays touched until it is deleted, so a small change needs no look at all rows.
+    if (this.#options.assembly.touched.size <= FEW_ROWS) return false;
     return !this.#seenDeleted.has(owner) && !this.#options.assembly.output(owner) && this.#absentRows() > FEW_ROWS;
   }
 
