@@ -110,7 +110,8 @@ const sections: Readonly<Record<string, readonly Paragraph[]>> = {
     {
       item: 'tenants',
       what: /behind the check/,
-      text: ({ ours }) => `Just after the start of [the check of ovn-northd](../operate/northd-check.md), it needed **${ours}**.`,
+      text: ({ ours }) =>
+        `Just after the start of [the check of ovn-northd](../operate/northd-check.md), it needed **${ours}**.`,
     },
     {
       item: 'tenants',

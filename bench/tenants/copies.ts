@@ -47,7 +47,9 @@ export async function copyTenants({ api, server }: BedKubernetes, count: number,
     entries.flatMap(({ kind, object }) => (kind === wanted ? (object as T) : []));
   const { items: vpcs } = await api.call<List<Vpc>>('GET', `${ours}/vpcs`);
   // Real numbers come from a hash, so they are scattered. An odd step visits each number once.
-  const links = upTo(4096, (index) => (index * 1543) % 4096).filter((link) => vpcs.every(({ status }) => status?.link !== link));
+  const links = upTo(4096, (index) => (index * 1543) % 4096).filter((link) =>
+    vpcs.every(({ status }) => status?.link !== link),
+  );
   const networks = apps.map((app) =>
     all<Subnet>('Subnet')
       .find(({ metadata }) => metadata.name.endsWith(app))!

@@ -20,8 +20,8 @@ export interface ChangeCost {
 /** The programs rest if together they use less than `cpuMs` in a period. */
 const REST = { periodMs: 400, cpuMs: 20 } as const;
 
-/** One period of the agents' probes. */
-const IDLE_SECONDS = 15;
+/** The lowest of these samples counts, because a program may still be collecting the garbage of an earlier change. */
+const IDLE = { samples: 3, seconds: 5 } as const;
 
 /** The controller would write changes that come closer together in one transaction. */
 const SERIES_GAP_MS = 600;
@@ -60,9 +60,13 @@ export class Meter {
   /** Measures what the programs use without any change. Later figures leave that out, because a change takes longer beside more tenants. */
   async calibrate(): Promise<void> {
     await this.rest(10);
-    const before = this.#cpuMs();
-    await delay(IDLE_SECONDS * 1000);
-    this.#idleMs = mapped(this.#cpuMs(), (ms, name) => (ms - before[name]!) / IDLE_SECONDS);
+    const samples: ByProgram[] = [];
+    for (let sample = 0; sample < IDLE.samples; sample++) {
+      const before = this.#cpuMs();
+      await delay(IDLE.seconds * 1000);
+      samples.push(mapped(this.#cpuMs(), (ms, name) => (ms - before[name]!) / IDLE.seconds));
+    }
+    this.#idleMs = mapped(samples[0]!, (_, name) => Math.min(...samples.map((each) => each[name]!)));
     step(`CPU ms in a second without changes: ${told(this.#idleMs)}`);
   }
 
@@ -75,7 +79,9 @@ export class Meter {
     const seconds = (performance.now() - started) / 1000;
     await this.rest();
     const elapsed = (performance.now() - started) / 1000;
-    const cpuMs = mapped(this.#cpuMs(), (ms, name) => Math.max(0, ms - (before[name] ?? 0) - elapsed * (this.#idleMs[name] ?? 0)));
+    const cpuMs = mapped(this.#cpuMs(), (ms, name) =>
+      Math.max(1, ms - (before[name] ?? 0) - elapsed * (this.#idleMs[name] ?? 0)),
+    );
     return { cpuMs, seconds, recomputations: (await this.#recomputations()) - recomputations };
   }
 

@@ -201,7 +201,10 @@ export class Transport implements HttpTransport {
 }
 
 const fenced = ({ method, path }: HttpRequest): KubeError =>
-  new KubeError(`${method} ${path}: refused here, this process may not write now`, { reason: 'Fenced', executed: 'no' });
+  new KubeError(`${method} ${path}: refused here, this process may not write now`, {
+    reason: 'Fenced',
+    executed: 'no',
+  });
 
 /** One request in progress. It can be ended by its deadline, its signal or the fence, and knows whether anything was sent. */
 class Exchange {
