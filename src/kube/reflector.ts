@@ -8,6 +8,8 @@
  * - lists again when there was no contact for longer than a restore takes at least: the count may be past the known version by then;
  * - otherwise reads the collection's present version with a list of one object, which is a quorum read and costs next to nothing,
  *   and lists again when it is lower than the known one.
+ *
+ * It is long because lists, watches and barriers share the copy's version and its doubts.
  */
 
 import { anySignal } from '../any-signal.ts';
