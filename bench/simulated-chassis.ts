@@ -6,6 +6,9 @@ import { type Operation, OvsdbClient, type Row } from '../src/ovsdb/index.ts';
 /** The name of a simulated node. */
 export const simulatedNode = (index: number): string => `other${index}`;
 
+/** The address of a simulated node, which is also the end of its tunnels. */
+export const simulatedAddress = (index: number): string => `172.30.${1 + (index >> 7)}.${1 + (index & 127)}`;
+
 /** Registers chassis in the southbound database, and claims their ports as their ovn-controllers would. */
 export class SimulatedChassis {
   readonly southbound: OvsdbClient;
@@ -32,7 +35,7 @@ export class SimulatedChassis {
     await this.southbound.transact(
       indexes.flatMap((index): readonly Operation[] => {
         const [name, uuid, encap] = [simulatedNode(index), randomUUID(), randomUUID()];
-        const tunnel = { type: 'geneve', ip: `172.30.${1 + (index >> 7)}.${1 + (index & 127)}`, chassis_name: name };
+        const tunnel = { type: 'geneve', ip: simulatedAddress(index), chassis_name: name };
         const row = { name, hostname: name, encaps: new Set([encap]), other_config: real!.other_config };
         this.#chassis.add(uuid);
         return [

@@ -4,7 +4,7 @@ import { classLabel } from '../../src/api/group.ts';
 import { apiVersion, type Condition, type IP, kinds } from '../../src/api/index.ts';
 import { resourcePath } from '../../src/kube/index.ts';
 import type { BedKubernetes } from '../../test/support/bed/bed-kubernetes.ts';
-import { type SimulatedChassis, simulatedNode } from '../simulated-chassis.ts';
+import { type SimulatedChassis, simulatedAddress, simulatedNode } from '../simulated-chassis.ts';
 import {
   appOf,
   apps,
@@ -54,7 +54,7 @@ export class Objects {
   async addNode(): Promise<number> {
     const index = this.#nodes++;
     const name = simulatedNode(index);
-    const addresses = [{ type: 'InternalIP', address: `172.30.${1 + (index >> 7)}.${1 + (index & 127)}` }];
+    const addresses = [{ type: 'InternalIP', address: simulatedAddress(index) }];
     await this.#api.call('POST', '/api/v1/nodes', { metadata: { name }, status: { addresses } });
     await this.#create('NodeNetwork', name, {});
     return index;
