@@ -60,10 +60,9 @@ export class Batches {
 
     const others = withoutBlocked(all, new Set(collected));
     const pauseEnd = this.#pauseEnd;
-    const holdsAll = others.changes.some((change) => batching.isExpensive(change))
-      ? false
-      : now < pauseEnd || (mayYield && others.changes.some((change) => batching.isUrgent(change)));
-    if (holdsAll)
+    const recomputesAnyway = others.changes.some((change) => batching.isExpensive(change));
+    const yields = mayYield && others.changes.some((change) => batching.isUrgent(change));
+    if (!recomputesAnyway && (now < pauseEnd || yields))
       return {
         changes: others.changes,
         isBatch: false,
