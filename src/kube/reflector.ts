@@ -9,7 +9,7 @@
  * - otherwise reads the collection's present version with a list of one object, which is a quorum read and costs next to nothing,
  *   and lists again when it is lower than the known one.
  *
- * It is long because lists, watches and barriers share the copy's version and its doubts.
+ * It is long because lists, watches and barriers all depend on the copy's version, and on whether the server may have lost that version.
  */
 
 import { anySignal } from '../any-signal.ts';

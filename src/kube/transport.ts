@@ -154,7 +154,7 @@ export class Transport implements HttpTransport {
 
   async #begin(request: HttpRequest, pool: () => HttpAgent, encoding: 'gzip' | 'identity'): Promise<Exchange> {
     request.signal?.throwIfAborted();
-    // The last look at the fence ends the connection if it refuses, so many refused writes would cost a handshake each.
+    // The fence is checked again just before sending, but a refusal there closes the connection. This earlier check saves a TLS handshake for each refused write.
     if (request.gate?.() === false) throw fenced(request);
     const started = performance.now();
     await this.#reload();

@@ -16,7 +16,10 @@ const READS = 4;
 /** The kinds that are read. Each has the printer column `Version`. */
 const KINDS = ['Vpc', 'Subnet', 'NetworkAttachment'] as const;
 
-/** The parts of VpcClaims are left out, or each pod would cost a row for every tenant. The controller has written them itself, and reads the pod's claim. */
+/**
+ * Leaves out the parts of VpcClaims, because the API server would otherwise return every tenant's Vpc and Subnets for each pod. The store already
+ * has the parts that this controller has written, and the pod's own claim is read separately.
+ */
 const notParts = { labelSelector: `!${labels.claimNamespace}` } as const;
 
 /** The reads of one process. */
@@ -31,7 +34,7 @@ export class UncachedRead {
     this.#context = context;
   }
 
-  /** Resolves when the store holds every Vpc, Subnet and NetworkAttachment, and the namespace, as committed before the call. @throws KubeError */
+  /** Resolves when the store holds the namespace, and every Vpc, Subnet and NetworkAttachment except the parts of VpcClaims, as committed before the call. @throws KubeError */
   look(namespace: string): Promise<void> {
     this.#namespaces.add(namespace);
     // A read that runs may have begun before the object that this caller must see was committed. The next one has not.

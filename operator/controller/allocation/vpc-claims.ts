@@ -25,7 +25,7 @@ const GRANT_INTERVAL_MS = 5000;
 /** Milliseconds after which grants that had to wait, or could not be written, are tried again. */
 const RETRY_MS = 1000;
 
-/** Each claim takes seven writes. With more at once, a burst of claims makes the API server slow for the calls that a new pod waits for. */
+/** How many claims get their parts at a time. With a higher number, a burst of claims makes the API server slow for the calls that a new pod waits for. */
 const CLAIMS_AT_ONCE = 4;
 
 /** The claims of one installation. */
