@@ -1,4 +1,4 @@
-// What a test file needs, and which command runs it. Its folders alone decide that; docs/contribute/development.md has the same table for people.
+// What a test file needs, and which command runs it. Its folders alone decide that; docs/contribute/testing.md has the same table for people.
 
 /** The folders of test/ whose files the runner starts, from the cheapest to the most expensive. */
 export const tiers = ['unit', 'integration', 'e2e', 'kubernetes', 'kernel', 'servers', 'neighbours'] as const;
