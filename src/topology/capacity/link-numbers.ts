@@ -47,6 +47,8 @@ export function missingVpcLink(world: World<Inputs>, vpc: string): Finding | und
 
 /** The finding if a link that a Gateway needs has no number. */
 export function missingGatewayLink(world: World<Inputs>, gateway: Inputs['Gateway']): Finding | undefined {
+  // A Gateway gets its numbers through its Vpc. ResolvedRefs reports a Vpc that does not exist.
+  if (!world.get('Vpc', gateway.spec.vpc)) return undefined;
   if (transitSlot(world, gateway) === undefined)
     return {
       reason: 'NoLinkNumber',

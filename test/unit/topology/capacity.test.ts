@@ -81,6 +81,10 @@ describe('the numbers of links', () => {
     assert.equal(says(storeOf([config(), ...numbered(4096), vpc('late', { nodeAttachment: {} })]), 'Vpc/late'), fine);
   });
 
+  it('are not missed by a Gateway whose Vpc does not exist', () => {
+    assert.match(says(storeOf([config(), nodeGateway('out')]), 'Gateway/out'), /^False RefNotFound/);
+  });
+
   it("run out for one Vpc's Gateways", () => {
     const store = storeOf([
       config(),
