@@ -1,12 +1,20 @@
-/** Remembers the relay ports of the exposed Services that this node serves. */
-import { recentRelaysKey } from '../../../src/model/relays.ts';
+/**
+ * Remembers the relay ports of the exposed Services that this node serves, also for the next agent. If the hashes of two relays collide, their ports
+ * depend on which came first, so the next agent could not compute them.
+ */
+import { dirname } from 'node:path';
+import { type Relay, recentRelaysKey } from '../../../src/model/relays.ts';
 import { serviceLinks } from '../../../src/node/node-links/node-links.ts';
 import { currentRelays } from '../../../src/topology/services/relay-ports.ts';
 import { RelayMemory } from '../../process/relay-memory.ts';
+import { SavedRules } from '../connections/saved-rules.ts';
 import type { Core, Task } from '../task.ts';
 
+type RelayLists = ReadonlyMap<string, ReadonlyMap<string, Relay>>;
+
 /** The task. */
-export function recentRelays({ node, followed, facts }: Core): Task {
+export function recentRelays({ options, node, followed, facts, log }: Core): Task {
+  const saved = new SavedRules<RelayLists>(dirname(options.cniSocket), 'relay-ports', log);
   const memory = new RelayMemory(facts('RecentRelays'));
   followed.add(
     'relay ports',
@@ -20,7 +28,16 @@ export function recentRelays({ node, followed, facts }: Core): Task {
             world.derive(currentRelays, vpc, 'exposedServices'),
           ]),
       ),
-    (lists) => memory.wantAll(lists),
+    (lists) => {
+      memory.wantAll(lists);
+      saved.save(() => lists);
+    },
   );
-  return { stop: async () => memory.stop() };
+  return {
+    start: async () => memory.wantAll((await saved.read()) ?? new Map()),
+    stop() {
+      memory.stop();
+      return saved.stop();
+    },
+  };
 }

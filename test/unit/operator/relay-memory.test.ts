@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { mock } from 'node:test';
+import { recentRelays } from '../../../operator/agent/node-links/recent-relays.ts';
 import { RelayMemory } from '../../../operator/process/relay-memory.ts';
 import { type Relay, relayKey } from '../../../src/model/relays.ts';
 
@@ -33,5 +37,36 @@ describe('the memory of relay ports', () => {
     memory.wantAll(new Map());
     mock.timers.tick(30_000);
     assert.equal(known, undefined);
+  });
+});
+
+describe("an agent's relay ports", () => {
+  let folder: string;
+  before(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'relays-'));
+  });
+  after(() => rm(folder, { recursive: true }));
+
+  /** Runs an agent's task with some relays in use. @returns the facts that it had before it computed any port */
+  async function life(inUse: Relay) {
+    const known = new Map<string, unknown>();
+    let use = (_lists: unknown) => {};
+    const task = recentRelays({
+      options: { cniSocket: join(folder, 'cni.sock') },
+      facts: () => known.set.bind(known),
+      followed: { add: (_name: string, _compute: unknown, act: typeof use) => (use = act) },
+      log: { warn: assert.fail },
+    } as never);
+    await task.start?.();
+    const atStart = Object.fromEntries(known);
+    use(new Map([['red', new Map([[relayKey(inUse), inUse]])]]));
+    await task.stop?.();
+    return atStart;
+  }
+
+  it('are known to the next agent', async () => {
+    assert.deepEqual(await life(relay(1)), {});
+    assert.deepEqual(await life(relay(2)), { red: { relays: [relay(1)] } });
+    assert.deepEqual(await life(relay(3)), { red: { relays: [relay(2)] } });
   });
 });
