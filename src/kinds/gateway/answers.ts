@@ -6,6 +6,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { familyOf } from '../../net/address.ts';
 import { egressTableRows, matchOf, towards } from '../../northbound/egress-table.ts';
+import { balancerMeteringRows, floatingMeteringRows } from '../../northbound/metering.ts';
 import {
   gatewayBalancersOf,
   gatewayRouterOf,
@@ -55,6 +56,8 @@ export function answerRows(context: Northbound, world: World<Inputs>, gateway: R
         ...(matchesNat(world) ? questionRows(context, world, gateway, answer) : []),
       ]),
     ...egressTableRows(context, owner, gateway.vpc, gatewayRules(world, gateway)),
+    ...floatingMeteringRows(context, owner, gateway, () => ({ set: 'floatingPods', of: name })),
+    ...balancerMeteringRows(context, gateway, world.derive(answerPorts, name)),
   ];
 }
 

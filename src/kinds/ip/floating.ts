@@ -9,10 +9,11 @@
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { verdict } from '../../model/verdict.ts';
-import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
+import { type Family, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { hairpinAddresses } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import { egressTableRows } from '../../northbound/egress-table.ts';
+import { floatingMeteringRows } from '../../northbound/metering.ts';
 import { floatingSides, rateRows } from '../../northbound/qos/outside-rates.ts';
 import {
   floatingPodsOf,
@@ -73,6 +74,7 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
     const columns = { type: 'dnat_and_snat', external_ip: outside, logical_ip: inside, ...which, ...place };
     return row(context, 'NAT', owner, `${gateway.name}/${family}`, columns, gatewayRouterOf(context, gateway.name));
   });
+  const targetIn = (family: Family) => translations.find((each) => each.family === family)?.inside;
   const membership = {
     table: 'Port_Group',
     row: floatingPodsOf(context, gateway.name),
@@ -86,6 +88,7 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
         balancer,
         ...rules,
         ...egressTableRows(context, owner, vpc, floatingRules(world, key)),
+        ...(floating.isPartial ? floatingMeteringRows(context, owner, gateway, targetIn) : []),
         ...rateRows(context, world, { owner, subnet, qos, sides: floatingSides(translations) }),
       ],
       contributions: [

@@ -67,6 +67,15 @@ export const gatewayRouterPriority = {
   untranslated: 999,
 } as const;
 
+/**
+ * The policies in a Gateway's router that exist only for their counters. Agents recognise the flows by these priorities, also during an upgrade,
+ * so the numbers never change.
+ */
+export const meteringPriority = {
+  ingress: { load_balancer: 1003, floating_ip: 1002 },
+  egress: { load_balancer: 903, floating_ip: 902 },
+} as const;
+
 /** `Logical_Router_Policy.priority` in the border router of a peering with another cluster. */
 export const borderRouterPriority = { allow: 1000, drop: 1 } as const;
 

@@ -96,6 +96,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::d99
+  Gateway/has-it Logical_Router_Policy 7:
+    in: <Gateway/has-it Logical_Router>
+    priority: 1002
+    match: inport == "gateway/has-it/external" && ip4.dst == $<Gateway/has-it Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.205.153
+  Gateway/has-it Logical_Router_Policy 8:
+    in: <Gateway/has-it Logical_Router>
+    priority: 902
+    match: inport == "gateway/has-it/transit" && ip4.src == $<Gateway/has-it Port_Group>_ip4
+    action: allow
+  Gateway/has-it Logical_Router_Policy 9:
+    in: <Gateway/has-it Logical_Router>
+    priority: 1002
+    match: inport == "gateway/has-it/external" && ip6.dst == $<Gateway/has-it Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::d98
+  Gateway/has-it Logical_Router_Policy 10:
+    in: <Gateway/has-it Logical_Router>
+    priority: 902
+    match: inport == "gateway/has-it/transit" && ip6.src == $<Gateway/has-it Port_Group>_ip6
+    action: allow
 reports:
   Gateway/has-it:
     Accepted: True Accepted

@@ -96,6 +96,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::a9d
+  Gateway/was-ready Logical_Router_Policy 7:
+    in: <Gateway/was-ready Logical_Router>
+    priority: 1002
+    match: inport == "gateway/was-ready/external" && ip4.dst == $<Gateway/was-ready Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.202.157
+  Gateway/was-ready Logical_Router_Policy 8:
+    in: <Gateway/was-ready Logical_Router>
+    priority: 902
+    match: inport == "gateway/was-ready/transit" && ip4.src == $<Gateway/was-ready Port_Group>_ip4
+    action: allow
+  Gateway/was-ready Logical_Router_Policy 9:
+    in: <Gateway/was-ready Logical_Router>
+    priority: 1002
+    match: inport == "gateway/was-ready/external" && ip6.dst == $<Gateway/was-ready Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::a9c
+  Gateway/was-ready Logical_Router_Policy 10:
+    in: <Gateway/was-ready Logical_Router>
+    priority: 902
+    match: inport == "gateway/was-ready/transit" && ip6.src == $<Gateway/was-ready Port_Group>_ip6
+    action: allow
 reports:
   Gateway/was-ready:
     Accepted: True Accepted

@@ -98,6 +98,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::20e5
+  Gateway/used Logical_Router_Policy 7:
+    in: <Gateway/used Logical_Router>
+    priority: 1002
+    match: inport == "gateway/used/external" && ip4.dst == $<Gateway/used Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.224.229
+  Gateway/used Logical_Router_Policy 8:
+    in: <Gateway/used Logical_Router>
+    priority: 902
+    match: inport == "gateway/used/transit" && ip4.src == $<Gateway/used Port_Group>_ip4
+    action: allow
+  Gateway/used Logical_Router_Policy 9:
+    in: <Gateway/used Logical_Router>
+    priority: 1002
+    match: inport == "gateway/used/external" && ip6.dst == $<Gateway/used Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::20e4
+  Gateway/used Logical_Router_Policy 10:
+    in: <Gateway/used Logical_Router>
+    priority: 902
+    match: inport == "gateway/used/transit" && ip6.src == $<Gateway/used Port_Group>_ip6
+    action: allow
   Gateway/serving Logical_Router:
     name: gateway/serving
     options:
@@ -220,6 +244,54 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::3719
+  Gateway/serving Logical_Router_Policy 9:
+    in: <Gateway/serving Logical_Router>
+    priority: 1002
+    match: inport == "gateway/serving/external" && ip4.dst == $<Gateway/serving Port_Group 1>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.247.25
+  Gateway/serving Logical_Router_Policy 10:
+    in: <Gateway/serving Logical_Router>
+    priority: 902
+    match: inport == "gateway/serving/transit" && ip4.src == $<Gateway/serving Port_Group 1>_ip4
+    action: allow
+  Gateway/serving Logical_Router_Policy 11:
+    in: <Gateway/serving Logical_Router>
+    priority: 1002
+    match: inport == "gateway/serving/external" && ip6.dst == $<Gateway/serving Port_Group 1>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::3718
+  Gateway/serving Logical_Router_Policy 12:
+    in: <Gateway/serving Logical_Router>
+    priority: 902
+    match: inport == "gateway/serving/transit" && ip6.src == $<Gateway/serving Port_Group 1>_ip6
+    action: allow
+  Gateway/serving Logical_Router_Policy 13:
+    in: <Gateway/serving Logical_Router>
+    priority: 1003
+    match: inport == "gateway/serving/external" && ip4 && ct_mark.natted == 1 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.247.25
+  Gateway/serving Logical_Router_Policy 14:
+    in: <Gateway/serving Logical_Router>
+    priority: 903
+    match: inport == "gateway/serving/transit" && ip4.src == $<Gateway/serving Port_Group 2>_ip4 && tcp.src == 8080
+    action: allow
+  Gateway/serving Logical_Router_Policy 15:
+    in: <Gateway/serving Logical_Router>
+    priority: 1003
+    match: inport == "gateway/serving/external" && ip6 && ct_mark.natted == 1 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::3718
+  Gateway/serving Logical_Router_Policy 16:
+    in: <Gateway/serving Logical_Router>
+    priority: 903
+    match: inport == "gateway/serving/transit" && ip6.src == $<Gateway/serving Port_Group 2>_ip6 && tcp.src == 8080
+    action: allow
 reports:
   Gateway/used:
     Accepted: True Accepted

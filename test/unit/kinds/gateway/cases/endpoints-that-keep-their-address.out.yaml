@@ -134,6 +134,54 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::72d
+  Gateway/edge Logical_Router_Policy 9:
+    in: <Gateway/edge Logical_Router>
+    priority: 1002
+    match: inport == "gateway/edge/external" && ip4.dst == $<Gateway/edge Port_Group 1>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.199.45
+  Gateway/edge Logical_Router_Policy 10:
+    in: <Gateway/edge Logical_Router>
+    priority: 902
+    match: inport == "gateway/edge/transit" && ip4.src == $<Gateway/edge Port_Group 1>_ip4
+    action: allow
+  Gateway/edge Logical_Router_Policy 11:
+    in: <Gateway/edge Logical_Router>
+    priority: 1002
+    match: inport == "gateway/edge/external" && ip6.dst == $<Gateway/edge Port_Group 1>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::72c
+  Gateway/edge Logical_Router_Policy 12:
+    in: <Gateway/edge Logical_Router>
+    priority: 902
+    match: inport == "gateway/edge/transit" && ip6.src == $<Gateway/edge Port_Group 1>_ip6
+    action: allow
+  Gateway/edge Logical_Router_Policy 13:
+    in: <Gateway/edge Logical_Router>
+    priority: 1003
+    match: inport == "gateway/edge/external" && ip4 && ct_mark.natted == 1 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.199.45
+  Gateway/edge Logical_Router_Policy 14:
+    in: <Gateway/edge Logical_Router>
+    priority: 903
+    match: inport == "gateway/edge/transit" && ip4.src == $<Gateway/edge Port_Group 2>_ip4 && tcp.src == 8080
+    action: allow
+  Gateway/edge Logical_Router_Policy 15:
+    in: <Gateway/edge Logical_Router>
+    priority: 1003
+    match: inport == "gateway/edge/external" && ip6 && ct_mark.natted == 1 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::72c
+  Gateway/edge Logical_Router_Policy 16:
+    in: <Gateway/edge Logical_Router>
+    priority: 903
+    match: inport == "gateway/edge/transit" && ip6.src == $<Gateway/edge Port_Group 2>_ip6 && tcp.src == 8080
+    action: allow
 reports:
   Gateway/edge:
     Accepted: True Accepted

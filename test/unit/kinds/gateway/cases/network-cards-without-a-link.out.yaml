@@ -77,6 +77,18 @@ rows:
     action: reroute
     nexthops:
       - 169.254.235.10
+  Gateway/another-took-over Logical_Router_Policy 4:
+    in: <Gateway/another-took-over Logical_Router>
+    priority: 1002
+    match: inport == "gateway/another-took-over/external" && ip4.dst == $<Gateway/another-took-over Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.235.9
+  Gateway/another-took-over Logical_Router_Policy 5:
+    in: <Gateway/another-took-over Logical_Router>
+    priority: 902
+    match: inport == "gateway/another-took-over/transit" && ip4.src == $<Gateway/another-took-over Port_Group>_ip4
+    action: allow
   Gateway/nobody-took-over-yet Logical_Router:
     name: gateway/nobody-took-over-yet
     options:
@@ -151,6 +163,18 @@ rows:
     action: reroute
     nexthops:
       - 169.254.252.54
+  Gateway/nobody-took-over-yet Logical_Router_Policy 4:
+    in: <Gateway/nobody-took-over-yet Logical_Router>
+    priority: 1002
+    match: inport == "gateway/nobody-took-over-yet/external" && ip4.dst == $<Gateway/nobody-took-over-yet Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.252.53
+  Gateway/nobody-took-over-yet Logical_Router_Policy 5:
+    in: <Gateway/nobody-took-over-yet Logical_Router>
+    priority: 902
+    match: inport == "gateway/nobody-took-over-yet/transit" && ip4.src == $<Gateway/nobody-took-over-yet Port_Group>_ip4
+    action: allow
   Gateway/stands-elsewhere Logical_Router:
     name: gateway/stands-elsewhere
     options:
@@ -221,6 +245,18 @@ rows:
     action: reroute
     nexthops:
       - 169.254.221.246
+  Gateway/stands-elsewhere Logical_Router_Policy 4:
+    in: <Gateway/stands-elsewhere Logical_Router>
+    priority: 1002
+    match: inport == "gateway/stands-elsewhere/external" && ip4.dst == $<Gateway/stands-elsewhere Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.221.245
+  Gateway/stands-elsewhere Logical_Router_Policy 5:
+    in: <Gateway/stands-elsewhere Logical_Router>
+    priority: 902
+    match: inport == "gateway/stands-elsewhere/transit" && ip4.src == $<Gateway/stands-elsewhere Port_Group>_ip4
+    action: allow
   Gateway/nobody-can Logical_Router:
     name: gateway/nobody-can
     options:
@@ -291,6 +327,18 @@ rows:
     action: reroute
     nexthops:
       - 169.254.252.22
+  Gateway/nobody-can Logical_Router_Policy 4:
+    in: <Gateway/nobody-can Logical_Router>
+    priority: 1002
+    match: inport == "gateway/nobody-can/external" && ip4.dst == $<Gateway/nobody-can Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.252.21
+  Gateway/nobody-can Logical_Router_Policy 5:
+    in: <Gateway/nobody-can Logical_Router>
+    priority: 902
+    match: inport == "gateway/nobody-can/transit" && ip4.src == $<Gateway/nobody-can Port_Group>_ip4
+    action: allow
 reports:
   Gateway/another-took-over:
     Accepted: True Accepted

@@ -122,6 +122,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::1ad1
+  Gateway/some Logical_Router_Policy 7:
+    in: <Gateway/some Logical_Router>
+    priority: 1002
+    match: inport == "gateway/some/external" && ip4.dst == $<Gateway/some Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.218.209
+  Gateway/some Logical_Router_Policy 8:
+    in: <Gateway/some Logical_Router>
+    priority: 902
+    match: inport == "gateway/some/transit" && ip4.src == $<Gateway/some Port_Group>_ip4
+    action: allow
+  Gateway/some Logical_Router_Policy 9:
+    in: <Gateway/some Logical_Router>
+    priority: 1002
+    match: inport == "gateway/some/external" && ip6.dst == $<Gateway/some Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::1ad0
+  Gateway/some Logical_Router_Policy 10:
+    in: <Gateway/some Logical_Router>
+    priority: 902
+    match: inport == "gateway/some/transit" && ip6.src == $<Gateway/some Port_Group>_ip6
+    action: allow
   Gateway/none Logical_Router:
     name: gateway/none
     options:
@@ -233,6 +257,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::102d
+  Gateway/none Logical_Router_Policy 7:
+    in: <Gateway/none Logical_Router>
+    priority: 1002
+    match: inport == "gateway/none/external" && ip4.dst == $<Gateway/none Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.208.45
+  Gateway/none Logical_Router_Policy 8:
+    in: <Gateway/none Logical_Router>
+    priority: 902
+    match: inport == "gateway/none/transit" && ip4.src == $<Gateway/none Port_Group>_ip4
+    action: allow
+  Gateway/none Logical_Router_Policy 9:
+    in: <Gateway/none Logical_Router>
+    priority: 1002
+    match: inport == "gateway/none/external" && ip6.dst == $<Gateway/none Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::102c
+  Gateway/none Logical_Router_Policy 10:
+    in: <Gateway/none Logical_Router>
+    priority: 902
+    match: inport == "gateway/none/transit" && ip6.src == $<Gateway/none Port_Group>_ip6
+    action: allow
   Gateway/unwatched Logical_Router:
     name: gateway/unwatched
     options:
@@ -331,6 +379,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::1f85
+  Gateway/unwatched Logical_Router_Policy 7:
+    in: <Gateway/unwatched Logical_Router>
+    priority: 1002
+    match: inport == "gateway/unwatched/external" && ip4.dst == $<Gateway/unwatched Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.223.133
+  Gateway/unwatched Logical_Router_Policy 8:
+    in: <Gateway/unwatched Logical_Router>
+    priority: 902
+    match: inport == "gateway/unwatched/transit" && ip4.src == $<Gateway/unwatched Port_Group>_ip4
+    action: allow
+  Gateway/unwatched Logical_Router_Policy 9:
+    in: <Gateway/unwatched Logical_Router>
+    priority: 1002
+    match: inport == "gateway/unwatched/external" && ip6.dst == $<Gateway/unwatched Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::1f84
+  Gateway/unwatched Logical_Router_Policy 10:
+    in: <Gateway/unwatched Logical_Router>
+    priority: 902
+    match: inport == "gateway/unwatched/transit" && ip6.src == $<Gateway/unwatched Port_Group>_ip6
+    action: allow
 reports:
   Gateway/some:
     Accepted: True Accepted

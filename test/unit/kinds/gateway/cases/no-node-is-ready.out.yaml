@@ -73,6 +73,18 @@ rows:
     action: reroute
     nexthops:
       - 169.254.244.42
+  Gateway/g Logical_Router_Policy 4:
+    in: <Gateway/g Logical_Router>
+    priority: 1002
+    match: inport == "gateway/g/external" && ip4.dst == $<Gateway/g Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.244.41
+  Gateway/g Logical_Router_Policy 5:
+    in: <Gateway/g Logical_Router>
+    priority: 902
+    match: inport == "gateway/g/transit" && ip4.src == $<Gateway/g Port_Group>_ip4
+    action: allow
 reports:
   Gateway/g:
     Accepted: True Accepted

@@ -96,6 +96,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::3bd5
+  Gateway/all Logical_Router_Policy 7:
+    in: <Gateway/all Logical_Router>
+    priority: 1002
+    match: inport == "gateway/all/external" && ip4.dst == $<Gateway/all Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.251.213
+  Gateway/all Logical_Router_Policy 8:
+    in: <Gateway/all Logical_Router>
+    priority: 902
+    match: inport == "gateway/all/transit" && ip4.src == $<Gateway/all Port_Group>_ip4
+    action: allow
+  Gateway/all Logical_Router_Policy 9:
+    in: <Gateway/all Logical_Router>
+    priority: 1002
+    match: inport == "gateway/all/external" && ip6.dst == $<Gateway/all Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::3bd4
+  Gateway/all Logical_Router_Policy 10:
+    in: <Gateway/all Logical_Router>
+    priority: 902
+    match: inport == "gateway/all/transit" && ip6.src == $<Gateway/all Port_Group>_ip6
+    action: allow
   Gateway/selects-nobody Logical_Router:
     name: gateway/selects-nobody
     options:
@@ -189,6 +213,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::2705
+  Gateway/selects-nobody Logical_Router_Policy 7:
+    in: <Gateway/selects-nobody Logical_Router>
+    priority: 1002
+    match: inport == "gateway/selects-nobody/external" && ip4.dst == $<Gateway/selects-nobody Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.231.5
+  Gateway/selects-nobody Logical_Router_Policy 8:
+    in: <Gateway/selects-nobody Logical_Router>
+    priority: 902
+    match: inport == "gateway/selects-nobody/transit" && ip4.src == $<Gateway/selects-nobody Port_Group>_ip4
+    action: allow
+  Gateway/selects-nobody Logical_Router_Policy 9:
+    in: <Gateway/selects-nobody Logical_Router>
+    priority: 1002
+    match: inport == "gateway/selects-nobody/external" && ip6.dst == $<Gateway/selects-nobody Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::2704
+  Gateway/selects-nobody Logical_Router_Policy 10:
+    in: <Gateway/selects-nobody Logical_Router>
+    priority: 902
+    match: inport == "gateway/selects-nobody/transit" && ip6.src == $<Gateway/selects-nobody Port_Group>_ip6
+    action: allow
   Gateway/denied Logical_Router:
     name: gateway/denied
     options:
@@ -282,6 +330,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::b59
+  Gateway/denied Logical_Router_Policy 7:
+    in: <Gateway/denied Logical_Router>
+    priority: 1002
+    match: inport == "gateway/denied/external" && ip4.dst == $<Gateway/denied Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.203.89
+  Gateway/denied Logical_Router_Policy 8:
+    in: <Gateway/denied Logical_Router>
+    priority: 902
+    match: inport == "gateway/denied/transit" && ip4.src == $<Gateway/denied Port_Group>_ip4
+    action: allow
+  Gateway/denied Logical_Router_Policy 9:
+    in: <Gateway/denied Logical_Router>
+    priority: 1002
+    match: inport == "gateway/denied/external" && ip6.dst == $<Gateway/denied Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::b58
+  Gateway/denied Logical_Router_Policy 10:
+    in: <Gateway/denied Logical_Router>
+    priority: 902
+    match: inport == "gateway/denied/transit" && ip6.src == $<Gateway/denied Port_Group>_ip6
+    action: allow
   Gateway/dead Logical_Router:
     name: gateway/dead
     options:
@@ -375,6 +447,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::228d
+  Gateway/dead Logical_Router_Policy 7:
+    in: <Gateway/dead Logical_Router>
+    priority: 1002
+    match: inport == "gateway/dead/external" && ip4.dst == $<Gateway/dead Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.226.141
+  Gateway/dead Logical_Router_Policy 8:
+    in: <Gateway/dead Logical_Router>
+    priority: 902
+    match: inport == "gateway/dead/transit" && ip4.src == $<Gateway/dead Port_Group>_ip4
+    action: allow
+  Gateway/dead Logical_Router_Policy 9:
+    in: <Gateway/dead Logical_Router>
+    priority: 1002
+    match: inport == "gateway/dead/external" && ip6.dst == $<Gateway/dead Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::228c
+  Gateway/dead Logical_Router_Policy 10:
+    in: <Gateway/dead Logical_Router>
+    priority: 902
+    match: inport == "gateway/dead/transit" && ip6.src == $<Gateway/dead Port_Group>_ip6
+    action: allow
   Gateway/without-uplink Logical_Router:
     name: gateway/without-uplink
     options:
@@ -468,6 +564,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::a31
+  Gateway/without-uplink Logical_Router_Policy 7:
+    in: <Gateway/without-uplink Logical_Router>
+    priority: 1002
+    match: inport == "gateway/without-uplink/external" && ip4.dst == $<Gateway/without-uplink Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.202.49
+  Gateway/without-uplink Logical_Router_Policy 8:
+    in: <Gateway/without-uplink Logical_Router>
+    priority: 902
+    match: inport == "gateway/without-uplink/transit" && ip4.src == $<Gateway/without-uplink Port_Group>_ip4
+    action: allow
+  Gateway/without-uplink Logical_Router_Policy 9:
+    in: <Gateway/without-uplink Logical_Router>
+    priority: 1002
+    match: inport == "gateway/without-uplink/external" && ip6.dst == $<Gateway/without-uplink Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::a30
+  Gateway/without-uplink Logical_Router_Policy 10:
+    in: <Gateway/without-uplink Logical_Router>
+    priority: 902
+    match: inport == "gateway/without-uplink/transit" && ip6.src == $<Gateway/without-uplink Port_Group>_ip6
+    action: allow
   Gateway/without-agent Logical_Router:
     name: gateway/without-agent
     options:
@@ -561,6 +681,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::2759
+  Gateway/without-agent Logical_Router_Policy 7:
+    in: <Gateway/without-agent Logical_Router>
+    priority: 1002
+    match: inport == "gateway/without-agent/external" && ip4.dst == $<Gateway/without-agent Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.231.89
+  Gateway/without-agent Logical_Router_Policy 8:
+    in: <Gateway/without-agent Logical_Router>
+    priority: 902
+    match: inport == "gateway/without-agent/transit" && ip4.src == $<Gateway/without-agent Port_Group>_ip4
+    action: allow
+  Gateway/without-agent Logical_Router_Policy 9:
+    in: <Gateway/without-agent Logical_Router>
+    priority: 1002
+    match: inport == "gateway/without-agent/external" && ip6.dst == $<Gateway/without-agent Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::2758
+  Gateway/without-agent Logical_Router_Policy 10:
+    in: <Gateway/without-agent Logical_Router>
+    priority: 902
+    match: inport == "gateway/without-agent/transit" && ip6.src == $<Gateway/without-agent Port_Group>_ip6
+    action: allow
   Gateway/nobody-has-claimed-it Logical_Router:
     name: gateway/nobody-has-claimed-it
     options:
@@ -658,6 +802,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::1e99
+  Gateway/nobody-has-claimed-it Logical_Router_Policy 7:
+    in: <Gateway/nobody-has-claimed-it Logical_Router>
+    priority: 1002
+    match: inport == "gateway/nobody-has-claimed-it/external" && ip4.dst == $<Gateway/nobody-has-claimed-it Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.222.153
+  Gateway/nobody-has-claimed-it Logical_Router_Policy 8:
+    in: <Gateway/nobody-has-claimed-it Logical_Router>
+    priority: 902
+    match: inport == "gateway/nobody-has-claimed-it/transit" && ip4.src == $<Gateway/nobody-has-claimed-it Port_Group>_ip4
+    action: allow
+  Gateway/nobody-has-claimed-it Logical_Router_Policy 9:
+    in: <Gateway/nobody-has-claimed-it Logical_Router>
+    priority: 1002
+    match: inport == "gateway/nobody-has-claimed-it/external" && ip6.dst == $<Gateway/nobody-has-claimed-it Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::1e98
+  Gateway/nobody-has-claimed-it Logical_Router_Policy 10:
+    in: <Gateway/nobody-has-claimed-it Logical_Router>
+    priority: 902
+    match: inport == "gateway/nobody-has-claimed-it/transit" && ip6.src == $<Gateway/nobody-has-claimed-it Port_Group>_ip6
+    action: allow
   Gateway/claimed-by-the-dead Logical_Router:
     name: gateway/claimed-by-the-dead
     options:
@@ -755,6 +923,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::1dcd
+  Gateway/claimed-by-the-dead Logical_Router_Policy 7:
+    in: <Gateway/claimed-by-the-dead Logical_Router>
+    priority: 1002
+    match: inport == "gateway/claimed-by-the-dead/external" && ip4.dst == $<Gateway/claimed-by-the-dead Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.221.205
+  Gateway/claimed-by-the-dead Logical_Router_Policy 8:
+    in: <Gateway/claimed-by-the-dead Logical_Router>
+    priority: 902
+    match: inport == "gateway/claimed-by-the-dead/transit" && ip4.src == $<Gateway/claimed-by-the-dead Port_Group>_ip4
+    action: allow
+  Gateway/claimed-by-the-dead Logical_Router_Policy 9:
+    in: <Gateway/claimed-by-the-dead Logical_Router>
+    priority: 1002
+    match: inport == "gateway/claimed-by-the-dead/external" && ip6.dst == $<Gateway/claimed-by-the-dead Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::1dcc
+  Gateway/claimed-by-the-dead Logical_Router_Policy 10:
+    in: <Gateway/claimed-by-the-dead Logical_Router>
+    priority: 902
+    match: inport == "gateway/claimed-by-the-dead/transit" && ip6.src == $<Gateway/claimed-by-the-dead Port_Group>_ip6
+    action: allow
   Gateway/claimed-by-one-that-leaves Logical_Router:
     name: gateway/claimed-by-one-that-leaves
     options:
@@ -852,6 +1044,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::3495
+  Gateway/claimed-by-one-that-leaves Logical_Router_Policy 7:
+    in: <Gateway/claimed-by-one-that-leaves Logical_Router>
+    priority: 1002
+    match: inport == "gateway/claimed-by-one-that-leaves/external" && ip4.dst == $<Gateway/claimed-by-one-that-leaves Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.244.149
+  Gateway/claimed-by-one-that-leaves Logical_Router_Policy 8:
+    in: <Gateway/claimed-by-one-that-leaves Logical_Router>
+    priority: 902
+    match: inport == "gateway/claimed-by-one-that-leaves/transit" && ip4.src == $<Gateway/claimed-by-one-that-leaves Port_Group>_ip4
+    action: allow
+  Gateway/claimed-by-one-that-leaves Logical_Router_Policy 9:
+    in: <Gateway/claimed-by-one-that-leaves Logical_Router>
+    priority: 1002
+    match: inport == "gateway/claimed-by-one-that-leaves/external" && ip6.dst == $<Gateway/claimed-by-one-that-leaves Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::3494
+  Gateway/claimed-by-one-that-leaves Logical_Router_Policy 10:
+    in: <Gateway/claimed-by-one-that-leaves Logical_Router>
+    priority: 902
+    match: inport == "gateway/claimed-by-one-that-leaves/transit" && ip6.src == $<Gateway/claimed-by-one-that-leaves Port_Group>_ip6
+    action: allow
 reports:
   Gateway/all:
     Accepted: True Accepted

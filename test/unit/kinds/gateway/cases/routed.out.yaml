@@ -112,6 +112,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::72d
+  Gateway/edge Logical_Router_Policy 7:
+    in: <Gateway/edge Logical_Router>
+    priority: 1002
+    match: inport == "gateway/edge/external" && ip4.dst == $<Gateway/edge Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.199.45
+  Gateway/edge Logical_Router_Policy 8:
+    in: <Gateway/edge Logical_Router>
+    priority: 902
+    match: inport == "gateway/edge/transit" && ip4.src == $<Gateway/edge Port_Group>_ip4
+    action: allow
+  Gateway/edge Logical_Router_Policy 9:
+    in: <Gateway/edge Logical_Router>
+    priority: 1002
+    match: inport == "gateway/edge/external" && ip6.dst == $<Gateway/edge Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::72c
+  Gateway/edge Logical_Router_Policy 10:
+    in: <Gateway/edge Logical_Router>
+    priority: 902
+    match: inport == "gateway/edge/transit" && ip6.src == $<Gateway/edge Port_Group>_ip6
+    action: allow
 reports:
   Gateway/edge:
     Accepted: True Accepted

@@ -100,6 +100,30 @@ rows:
     action: reroute
     nexthops:
       - fdc7:9b1e:5ad2::1881
+  Gateway/out Logical_Router_Policy 7:
+    in: <Gateway/out Logical_Router>
+    priority: 1002
+    match: inport == "gateway/out/external" && ip4.dst == $<Gateway/out Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.216.129
+  Gateway/out Logical_Router_Policy 8:
+    in: <Gateway/out Logical_Router>
+    priority: 902
+    match: inport == "gateway/out/transit" && ip4.src == $<Gateway/out Port_Group>_ip4
+    action: allow
+  Gateway/out Logical_Router_Policy 9:
+    in: <Gateway/out Logical_Router>
+    priority: 1002
+    match: inport == "gateway/out/external" && ip6.dst == $<Gateway/out Port_Group>_ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::1880
+  Gateway/out Logical_Router_Policy 10:
+    in: <Gateway/out Logical_Router>
+    priority: 902
+    match: inport == "gateway/out/transit" && ip6.src == $<Gateway/out Port_Group>_ip6
+    action: allow
 reports:
   Gateway/out:
     Accepted: True Accepted

@@ -69,6 +69,18 @@ rows:
     action: reroute
     nexthops:
       - 169.254.216.130
+  Gateway/out Logical_Router_Policy 4:
+    in: <Gateway/out Logical_Router>
+    priority: 1002
+    match: inport == "gateway/out/external" && ip4.dst == $<Gateway/out Port_Group>_ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.216.129
+  Gateway/out Logical_Router_Policy 5:
+    in: <Gateway/out Logical_Router>
+    priority: 902
+    match: inport == "gateway/out/transit" && ip4.src == $<Gateway/out Port_Group>_ip4
+    action: allow
   Gateway/out QoS 1:
     in: <Subnet/ext Logical_Switch>
     direction: to-lport

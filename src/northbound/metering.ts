@@ -1,0 +1,86 @@
+/**
+ * Policies in a Gateway's router that give the packets of floating IPs and load balancers flows of their own, whose counters the agents read.
+ * Each policy does what the router would do without it. docs/decisions/metering.md has the reasons.
+ */
+import { gatewayExternalPortName } from '../model/port-names.ts';
+import { type Family, formatAddress } from '../net/address.ts';
+import type { Owner, Row } from '../reconcile/output.ts';
+import { meteringPriority } from '../topology/egress/priorities.ts';
+import { fromEndpoints } from '../topology/egress-table/gateway-rules.ts';
+import type { Addresses, Traffic } from '../topology/egress-table/rule.ts';
+import type { ResolvedGateway } from '../topology/gateways/gateways.ts';
+import type { AnswerPort } from '../topology/services/gateway-endpoints.ts';
+import { matchOf } from './egress-table.ts';
+import { gatewayTransitPortName } from './names.ts';
+import { gatewayRouterOf, ipOf, type Northbound, row } from './rows.ts';
+
+/** Narrows a match to the packets from outside that have passed the Gateway's NAT or one of its load balancers. */
+export const translatedInwards = (gateway: string, match: string): string =>
+  `inport == "${gatewayExternalPortName(gateway)}" && ${match} && ct.trk`;
+
+/** @param targetsIn the pods' own addresses of a family */
+export function floatingMeteringRows(
+  context: Northbound,
+  owner: Owner,
+  gateway: ResolvedGateway,
+  targetsIn: (family: Family) => Addresses | undefined,
+): readonly Row[] {
+  const { ingress, egress } = policiesOf(context, owner, gateway.name, 'floating_ip');
+  return gateway.transit.flatMap((link) => {
+    const { family } = link;
+    const targets = targetsIn(family);
+    if (targets === undefined) return [];
+    return [ingress(link, matchOf(context, { family, destinations: targets })), egress({ family, sources: targets })];
+  });
+}
+
+/** @param ports on which the endpoints of the Gateway's Services serve */
+export function balancerMeteringRows(
+  context: Northbound,
+  { name, transit }: ResolvedGateway,
+  ports: readonly AnswerPort[],
+): readonly Row[] {
+  if (ports.length === 0) return [];
+  const { ingress, egress } = policiesOf(context, `Gateway/${name}`, name, 'load_balancer');
+  return transit.flatMap((link) => [
+    // Only load balancers set this mark.
+    ingress(link, `${ipOf(link.family)} && ct_mark.natted == 1`),
+    ...ports.map((port) => egress({ family: link.family, ...fromEndpoints(name, port) })),
+  ]);
+}
+
+interface Policies {
+  ingress(link: ResolvedGateway['transit'][number], match: string): Row;
+  egress(traffic: Traffic): Row;
+}
+
+function policiesOf(
+  context: Northbound,
+  owner: Owner,
+  gateway: string,
+  path: keyof typeof meteringPriority.ingress,
+): Policies {
+  const router = gatewayRouterOf(context, gateway);
+  const prefix = `metering/${gateway}/${path}`;
+  return {
+    ingress({ family, vpc }, match) {
+      const columns = {
+        priority: meteringPriority.ingress[path],
+        match: translatedInwards(gateway, match),
+        action: 'reroute',
+        nexthops: new Set([formatAddress(vpc)]),
+      };
+      return row(context, 'Logical_Router_Policy', owner, `${prefix}/ingress/${family}`, columns, router);
+    },
+    egress(traffic) {
+      const { family, sourcePort } = traffic;
+      const port = sourcePort ? `/${sourcePort.protocol}/${sourcePort.port}` : '';
+      const columns = {
+        priority: meteringPriority.egress[path],
+        match: `inport == "${gatewayTransitPortName(gateway)}" && ${matchOf(context, traffic)}`,
+        action: 'allow',
+      };
+      return row(context, 'Logical_Router_Policy', owner, `${prefix}/egress/${family}${port}`, columns, router);
+    },
+  };
+}
