@@ -4,9 +4,11 @@ import { dirname, join } from 'node:path';
 import packageFile from '../../package.json' with { type: 'json' };
 import { KubeClient, loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags, readRole } from '../process/index.ts';
+import { metricsTokenVariable } from '../process/metrics-access.ts';
 import { Agent } from './agent.ts';
 import { awaitOwnRole } from './beside/role-check.ts';
 import { agentFlags } from './flags.ts';
+import { trafficMetricNames } from './metering/metrics.ts';
 import { claimStoredState } from './stored-state.ts';
 
 const { values } = readFlags('agent', agentFlags);
@@ -85,6 +87,8 @@ const health = new HealthServer({
   port,
   ready: { network: () => wrongRole ?? agent.unready() },
   registry: metrics.registry,
+  token: process.env[metricsTokenVariable],
+  confidential: Object.values(trafficMetricNames),
 });
 
 const shutdown = onShutdown({

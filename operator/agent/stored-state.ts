@@ -22,7 +22,15 @@ import { disconnectVolumes, vhostFolder } from './pods/vhost-user.ts';
 const speakerFiles = ['bgpd.conf', 'bfdd.conf'];
 
 /** What is set aside. The files are named, because `--cni-socket` may lie in a folder that other programs use too. */
-const paths = ['sandboxes', 'served', 'holders.json', 'stand-ins.json', ...speakerFiles];
+const paths = [
+  'sandboxes',
+  'served',
+  'holders.json',
+  'stand-ins.json',
+  'relay-ports.rules',
+  'traffic.json',
+  ...speakerFiles,
+];
 
 export interface StoredStateOptions {
   readonly path: string;

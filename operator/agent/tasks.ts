@@ -17,6 +17,7 @@ import { databaseFacts } from './host/database-facts.ts';
 import { hostWatch, ovnPrograms } from './host/task.ts';
 import { tunnelProbes } from './join-network/tunnel-probes.ts';
 import { routeRescue } from './kernel/route-rescue.ts';
+import { metering } from './metering/task.ts';
 import { guestArrivals } from './migrations/guest-arrivals.ts';
 import { migratingConnections } from './migrations/migrating-connections.ts';
 import { domainNames } from './names/task.ts';
@@ -59,6 +60,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   migratingConnections,
   guestArrivals,
   outsideBytes,
+  metering,
   neighbourTables,
   closedConnections,
   podMtu,

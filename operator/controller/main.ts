@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { areLeaseTimes, KubeClient, loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags, readRole } from '../process/index.ts';
+import { metricsTokenVariable } from '../process/metrics-access.ts';
 import { Controller } from './controller.ts';
 import { controllerFlags } from './flags.ts';
 import { growHeapUntil } from './growing-heap.ts';
@@ -83,6 +84,7 @@ const health = new HealthServer({
   port: Number(port),
   ready: { controller: () => controller.unready() },
   registry: metrics.registry,
+  token: process.env[metricsTokenVariable],
 });
 
 /** `host:port`, with brackets around IPv6. */

@@ -1,13 +1,14 @@
-// The HTTP server for the kubelet's probes and Prometheus: /healthz, /readyz, /metrics. Plain HTTP without secrets.
-import { createServer, type Server, type ServerResponse } from 'node:http';
+// The HTTP server for the kubelet's probes and Prometheus: /healthz, /readyz, /metrics. It has no TLS.
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Registry } from 'prom-client';
+import { type MetricsAccess, metricsFor } from './metrics-access.ts';
 
 /** Returns why something is not well; undefined when it is. It must answer at once, without a request to another program. */
 export type Check = () => string | undefined;
 
 /** Settings of a {@link HealthServer}. */
-export interface HealthOptions {
+export interface HealthOptions extends MetricsAccess {
   /** Address to listen on. */
   readonly host: string;
   /** 0 takes a free port. */
@@ -31,7 +32,7 @@ export class HealthServer {
         answer(response, 405, 'only GET\n');
         return;
       }
-      this.#serve((request.url ?? '/').split('?')[0] ?? '/', response).catch((error: unknown) => {
+      this.#serve(request, response).catch((error: unknown) => {
         answer(response, 500, `${error instanceof Error ? error.message : String(error)}\n`);
       });
     });
@@ -56,13 +57,18 @@ export class HealthServer {
     });
   }
 
-  async #serve(path: string, response: ServerResponse): Promise<void> {
+  async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const [path] = (request.url ?? '/').split('?');
     const { alive = {}, ready = {}, registry } = this.#options;
     if (path === '/healthz' || path === '/livez') return report(response, alive);
     // A process that is not alive is not ready either.
     if (path === '/readyz') return report(response, { ...alive, ...ready });
     if (path === '/metrics' && registry !== undefined) {
-      const text = await registry.metrics();
+      const text = await metricsFor(request, registry, this.#options);
+      if (text === undefined) {
+        response.setHeader('www-authenticate', 'Bearer');
+        return answer(response, 401, 'send the bearer token from the Secret that metrics.tokenSecret names\n');
+      }
       response.setHeader('content-type', registry.contentType);
       return answer(response, 200, text);
     }

@@ -10,7 +10,7 @@ export const cookies = {
 } as const;
 
 /** OVN 26.03 uses the tables up to 88. */
-export const tables = { input: 0, trackedReplies: 240 } as const;
+export const tables = { input: 0, output: 65, trackedReplies: 240 } as const;
 
 export const priorities = {
   // In the input table of a provider bridge, above the flow that forwards everything.

@@ -1,40 +1,39 @@
 /** Decodes the messages that a bridge sends: statistics (OpenFlow 1.3.5, 7.3.5) and packets (NXT_PACKET_IN2). */
 import { NICIRA } from './actions.ts';
-import { paddedLength, readTlvs } from './bytes.ts';
+import { readTlvs } from './bytes.ts';
+import { InstalledFlow } from './installed-flow.ts';
 import { extensionTypes, type Meter, messageTypes, meterFlags, multipartTypes } from './messages.ts';
 
-/** The entries of all replies of one type. */
-function entriesOf(replies: readonly Buffer[], type: keyof typeof multipartTypes): readonly Buffer[] {
+/** Visits the entries of all replies of one type. */
+function forEachEntry(
+  replies: readonly Buffer[],
+  type: keyof typeof multipartTypes,
+  visit: (reply: Buffer, start: number, end: number) => void,
+): void {
   const lengthAt = type === 'meters' ? 4 : 0;
-  const entries: Buffer[] = [];
   for (const reply of replies) {
     if (reply[1] !== messageTypes.multipartReply || reply.readUInt16BE(8) !== multipartTypes[type]) continue;
-    for (let at = 16; at + 8 <= reply.length; at += entries.at(-1)!.length)
-      entries.push(reply.subarray(at, at + Math.max(8, reply.readUInt16BE(at + lengthAt))));
+    for (let start = 16; start + 8 <= reply.length; ) {
+      const end = Math.min(reply.length, start + Math.max(8, reply.readUInt16BE(start + lengthAt)));
+      visit(reply, start, end);
+      start = end;
+    }
   }
+}
+
+function entriesOf(replies: readonly Buffer[], type: keyof typeof multipartTypes): readonly Buffer[] {
+  const entries: Buffer[] = [];
+  forEachEntry(replies, type, (reply, start, end) => entries.push(reply.subarray(start, end)));
   return entries;
 }
 
-/** The match and the instructions stay encoded, because callers skip most flows. */
-interface InstalledFlow {
-  readonly table: number;
-  readonly priority: number;
-  readonly cookie: bigint;
-  readonly packets: number;
-  readonly match: Buffer;
-  readonly instructions: Buffer;
-}
+/** Visits the flows in the replies to `flowsRequest`, without keeping them. */
+export const forEachFlow = (replies: readonly Buffer[], visit: (flow: InstalledFlow) => void): void =>
+  forEachEntry(replies, 'flows', (reply, start, end) => visit(new InstalledFlow(reply, start, end)));
 
 /** Reads the replies to `flowsRequest`. */
 export const readFlows = (replies: readonly Buffer[]): readonly InstalledFlow[] =>
-  entriesOf(replies, 'flows').map((entry) => ({
-    table: entry.readUInt8(2),
-    priority: entry.readUInt16BE(12),
-    cookie: entry.readBigUInt64BE(24),
-    packets: Number(entry.readBigUInt64BE(32)),
-    match: entry.subarray(52, 48 + entry.readUInt16BE(50)),
-    instructions: entry.subarray(48 + paddedLength(entry.readUInt16BE(50))),
-  }));
+  entriesOf(replies, 'flows').map((entry) => new InstalledFlow(entry, 0, entry.length));
 
 const singleBandCounters = (replies: readonly Buffer[]): readonly Buffer[] =>
   entriesOf(replies, 'meters').filter(({ length }) => length === 56);

@@ -2,9 +2,11 @@
 // it hears only what the Gateway translates.
 import assert from 'node:assert/strict';
 import { run } from '../../tools/command.ts';
+import { chosenOvnVersion } from '../../tools/ovn-root.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import type { ExternalHost } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { untilMetered } from '../support/expect/metered.ts';
 import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { assertBlocked, onLoopback, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { askUdp, eventually, fetchTcp, serveUdp } from '../support/packets/traffic.ts';
@@ -315,6 +317,11 @@ describe('ways in through a Gateway', function () {
           assert.ok(!answers.includes(undefined), `${pod.name} at ${own}: ${answers}`);
         }
       }
+    });
+
+    it('is metered apart from the floating addresses', async function () {
+      if (chosenOvnVersion() === '23.03') this.skip();
+      await untilMetered(cluster, 'red', ['load_balancer', 'floating_ip']);
     });
 
     it('answers over UDP from its own address, and its endpoints still answer over TCP', async () => {

@@ -6,6 +6,7 @@ import { chosenOvnVersion } from '../../tools/ovn-root.ts';
 import { Cluster, type RunningPod } from '../support/bed/cluster.ts';
 import { Daemon } from '../support/bed/processes.ts';
 import { nodeGateway, privateHost, publicHost } from '../support/bed/twin-tenants.ts';
+import { untilMetered } from '../support/expect/metered.ts';
 import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { networkPolicy } from '../support/expect/policies.ts';
 import { assertBlocked, type Probe } from '../support/packets/blocked.ts';
@@ -163,6 +164,9 @@ describe("the kernel's datapath", function () {
     await untilAnswers(flows, seenAs('n1'));
     await hosts.untilSeen(red, publicHost, port, outside, addressesOf('n1'));
   });
+
+  it("has counted the private Vpc's traffic on each of these paths", () =>
+    untilMetered(cluster, 'red', ['nodes', 'gateway', ...(hasPlatformAccess ? ['platform'] : [])]));
 
   it('returns the replies of a Local Service through its node, although its private Vpc leaves through another', async () => {
     await hosts.untilSeen(outside, addressesOf('n2'), nodePorts.red, red, privateHost);

@@ -6,6 +6,7 @@ import { conntrackMetrics, neighbourMetrics } from '../../operator/agent/host/me
 import { probeMetrics } from '../../operator/agent/join-network/tunnel-metrics.ts';
 import { kernelMetrics } from '../../operator/agent/kernel/metrics.ts';
 import { lineMetrics as agentLineMetrics } from '../../operator/agent/line-metrics.ts';
+import { trafficMetrics } from '../../operator/agent/metering/metrics.ts';
 import { addMetrics, sandboxMetrics } from '../../operator/agent/pods/metrics.ts';
 import { outsideByteMetrics } from '../../operator/agent/qos/byte-metrics.ts';
 import { encryptionMetrics } from '../../operator/controller/encryption/encryption-metrics.ts';
@@ -40,6 +41,7 @@ const ofAgent: readonly Register[] = [
   neighbourMetrics,
   probeMetrics,
   sandboxMetrics,
+  trafficMetrics,
   outsideByteMetrics,
 ];
 

@@ -4,15 +4,10 @@ import { remark } from '../../model/verdict.ts';
 import type { Derivation } from '../../store/store.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
-import { ipBehindSandbox } from './sandbox-ip.ts';
+import { subnetOfSandbox } from './sandbox-ip.ts';
 
 /** `maxItems` of `status.crowdedSubnets`. */
 const MOST_SUBNETS = 16;
-
-const subnetOfSandbox: Derivation<AgentInputs, string | undefined> = {
-  name: 'subnetOfSandbox',
-  compute: (world, key) => ipBehindSandbox(world, key)?.spec.subnet,
-};
 
 /** Their names, sorted. Each interface of a pod or a machine is a sandbox, whatever the type of its Subnet. A Gateway's port is on every node that has its network. */
 const crowdedSubnets: Derivation<AgentInputs, readonly string[]> = {

@@ -1,6 +1,6 @@
 /** The IP of a pod's interface on this node: what leads from the interface to its Subnet and Vpc. */
 import type { IPFacts } from '../../model/facts.ts';
-import type { Key, World } from '../../store/store.ts';
+import type { Derivation, Key, World } from '../../store/store.ts';
 import type { AgentInputs, SandboxFacts } from '../facts.ts';
 
 /** The key of a sandbox's IP: the port has its name. */
@@ -28,3 +28,8 @@ export function mayBeKnownOtherwise(world: World<AgentInputs>, sandbox: Pick<San
   const ip = world.get('IP', ipOfSandbox(sandbox));
   return ip !== undefined && !ip.made && ip.spec.target?.kind === 'Pod';
 }
+
+export const subnetOfSandbox: Derivation<AgentInputs, string | undefined> = {
+  name: 'subnetOfSandbox',
+  compute: (world, key) => ipBehindSandbox(world, key)?.spec.subnet,
+};

@@ -34,7 +34,8 @@ export class DummyChassis {
     this.#directory = bed.path(this.name);
   }
 
-  async start(southbound: string, peers: readonly number[]): Promise<void> {
+  /** @returns ovs-vswitchd */
+  async start(southbound: string, peers: readonly number[]): Promise<Daemon> {
     mkdirSync(this.#directory);
     const { root } = this.#bed;
     await this.#daemon('ovsdb-server', root, await openVSwitchDaemon('ovsdb-server', root, this.#directory));
@@ -47,7 +48,7 @@ export class DummyChassis {
       '--disable-system-route',
       `--unixctl=${path}`,
     ];
-    await this.#daemon('ovs-vswitchd', root, { command, ready: { kind: 'socket', path } });
+    const daemon = await this.#daemon('ovs-vswitchd', root, { command, ready: { kind: 'socket', path } });
     this.#socket = createConnection(path);
     await once(this.#socket, 'connect');
     this.#switch = new JsonRpcConnection(this.#socket, { onNotification: () => {}, probeIntervalMs: 0 });
@@ -76,6 +77,7 @@ export class DummyChassis {
     await this.appctl('netdev-dummy/ip4addr', 'br-underlay', `${addressOf(this.#number)}/24`);
     await this.appctl('tnl/neigh/aging', '3600');
     for (const peer of peers) await this.appctl('tnl/neigh/set', 'br-underlay', addressOf(peer), macOf(peer));
+    return daemon;
   }
 
   /** Starts the ovn-controller of a build, in the place of the one that runs. */

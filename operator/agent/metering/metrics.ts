@@ -1,0 +1,47 @@
+/** The metrics of the traffic that enters and leaves Vpcs on this node. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { Counter, Gauge, type Registry } from 'prom-client';
+import { getOrCreate } from '../../../src/store/get-or-create.ts';
+import { writeOwnLines } from '../../process/text-registry.ts';
+import type { TrafficMeter } from './meter.ts';
+import { type Total, units } from './totals.ts';
+
+/** Open vSwitch updates the counters of flows no more often than this. */
+const MAX_AGE_MS = 500;
+/** If Open vSwitch is slower than this, the scrape gets the previous totals, so that it does not lose the other metrics. */
+const WAIT_MS = 2_000;
+
+export const trafficMetricNames = { bytes: 'subnetes_vpc_bytes_total', packets: 'subnetes_vpc_packets_total' } as const;
+
+const labelNames = ['vpc', 'tenant', 'direction', 'path'] as const;
+const labelTexts = new WeakMap<Total, string>();
+
+/** JSON escapes backslashes, quotes and newlines as Prometheus' format does. */
+const labelsOf = (total: Total): string =>
+  getOrCreate(labelTexts, total, () => labelNames.map((name) => `${name}=${JSON.stringify(total[name])}`).join());
+
+export function trafficMetrics(registry: Registry, meter: TrafficMeter): void {
+  const update = (): Promise<void> =>
+    Promise.race([meter.update(MAX_AGE_MS), delay(WAIT_MS, undefined, { ref: false })]);
+  const help = {
+    bytes:
+      'Bytes that entered (ingress) or left (egress) a Vpc on this node, including Ethernet headers. The path is nodes, gateway, floating_ip, load_balancer, peering or platform. The tenant is the namespace of the VpcClaim',
+    packets: 'Packets that entered or left a Vpc on this node, with the same labels as the bytes',
+  };
+  for (const unit of units) {
+    const name = trafficMetricNames[unit];
+    writeOwnLines(new Counter({ name, help: help[unit], labelNames, registers: [registry] }), async (common) => {
+      await update();
+      return meter.totals.map((total) => `${name}{${labelsOf(total)},${common}} ${total[unit]}`);
+    });
+  }
+  new Gauge({
+    name: 'subnetes_metering_up',
+    help: "1 if the agent's last attempt to count the traffic of Vpcs has succeeded",
+    registers: [registry],
+    async collect() {
+      await update();
+      this.set(Number(meter.isWorking));
+    },
+  });
+}

@@ -1,0 +1,49 @@
+/** Says whose traffic a flow counts, and on which path. A path is the kind of logical switch or router on the other side of the Vpc's router. */
+import { borderName } from '../../../src/model/port-names.ts';
+import {
+  gatewayRouterName,
+  joinSwitchName,
+  linkSwitchName,
+  platformLinkName,
+  routerName,
+  serviceLinkSwitchName,
+} from '../../../src/northbound/names.ts';
+import { meteringPriority } from '../../../src/topology/egress/priorities.ts';
+
+/** The paths that are part of a Gateway's traffic. The rest of that traffic has the path `gateway`. */
+export const gatewayParts = ['load_balancer', 'floating_ip'] as const;
+
+export type Path = 'nodes' | 'gateway' | 'peering' | 'platform' | (typeof gatewayParts)[number];
+
+export interface Crossing {
+  readonly vpc: string;
+  readonly direction: 'ingress' | 'egress';
+  readonly path: Path;
+}
+
+const vpcPrefix = routerName('');
+const pathsByPrefix: ReadonlyMap<string, Path> = new Map([
+  [joinSwitchName(''), 'nodes'],
+  [linkSwitchName(''), 'nodes'],
+  [serviceLinkSwitchName(''), 'nodes'],
+  [gatewayRouterName(''), 'gateway'],
+  [vpcPrefix, 'peering'],
+  [borderName(''), 'peering'],
+  [platformLinkName(''), 'platform'],
+]);
+
+function crossing(router: string, direction: Crossing['direction'], other: string): readonly Crossing[] {
+  const path = router.startsWith(vpcPrefix) && pathsByPrefix.get(other.slice(0, other.indexOf('/') + 1));
+  return path ? [{ vpc: router.slice(vpcPrefix.length), direction, path }] : [];
+}
+
+/** For packets from one logical switch or router to another. Between two Vpcs, they leave one and enter the other. */
+export const crossingsBetween = (from: string, to: string): readonly Crossing[] =>
+  crossing(from, 'egress', to).concat(crossing(to, 'ingress', from));
+
+/** What the policies in a Gateway's router count, by their priority. */
+export const meteringPolicies: ReadonlyMap<number, Omit<Crossing, 'vpc'>> = new Map(
+  (['ingress', 'egress'] as const).flatMap((direction) =>
+    gatewayParts.map((path) => [meteringPriority[direction][path], { direction, path }]),
+  ),
+);

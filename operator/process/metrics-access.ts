@@ -1,0 +1,41 @@
+/** Decides who may read which metrics. The pods of attached Vpcs reach the nodes' ports, and must not read other tenants' figures there. */
+import { createHash, timingSafeEqual } from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
+import type { Registry } from 'prom-client';
+
+/** The environment variable with the token. */
+export const metricsTokenVariable = 'SUBNETES_METRICS_TOKEN';
+
+/** Neither setting limits a client on the node's loopback. */
+export interface MetricsAccess {
+  /** The bearer token that clients must send. */
+  readonly token?: string | undefined;
+  /** The names of metrics that are left out while the program has no token. */
+  readonly confidential?: readonly string[];
+}
+
+const loopback = /^(?:::1$|(?:::ffff:)?127\.)/;
+const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
+
+/** The metrics in Prometheus' format; `undefined` if the client may read none. */
+export async function metricsFor(
+  { socket, headers }: IncomingMessage,
+  registry: Registry,
+  { token = '', confidential = [] }: MetricsAccess,
+): Promise<string | undefined> {
+  if (loopback.test(socket.remoteAddress ?? '')) return registry.metrics();
+  // A Secret that was created from a file often ends with a newline.
+  const wanted = token.trim();
+  if (wanted !== '') {
+    const [, sent = ''] = /^bearer +(.*)$/i.exec(headers.authorization ?? '') ?? [];
+    return timingSafeEqual(digest(sent), digest(wanted)) ? registry.metrics() : undefined;
+  }
+  const texts = registry
+    .getMetricsAsArray()
+    .map(({ name }) =>
+      confidential.includes(name)
+        ? `# ${name} is served only on loopback, because this program has no token. Set metrics.tokenSecret.`
+        : registry.getSingleMetricAsString(name),
+    );
+  return `${(await Promise.all(texts)).join('\n\n')}\n`;
+}

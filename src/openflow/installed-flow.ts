@@ -1,0 +1,98 @@
+/** One entry of a reply with flow statistics (OpenFlow 1.3.5, 7.3.5.2). */
+import { setField } from './actions.ts';
+import { paddedLength } from './bytes.ts';
+
+/** The two words with which a set-field action begins, and the offset of its value's lowest 32 bits. */
+function layoutOf(name: 'metadata' | 'reg11'): {
+  readonly action: number;
+  readonly field: number;
+  readonly value: number;
+} {
+  const bytes = setField(name, 0);
+  return { action: bytes.readInt32BE(0), field: bytes.readInt32BE(4), value: 4 + bytes.readUInt8(7) };
+}
+
+const layouts = { metadata: layoutOf('metadata'), reg11: layoutOf('reg11') };
+
+/** Decodes a part only when it is read, because callers skip most of thousands of flows. */
+export class InstalledFlow {
+  readonly #reply: Buffer;
+  readonly #start: number;
+  readonly #end: number;
+
+  constructor(reply: Buffer, start: number, end: number) {
+    this.#reply = reply;
+    this.#start = start;
+    this.#end = end;
+  }
+
+  get table(): number {
+    return this.#reply.readUInt8(this.#start + 2);
+  }
+
+  get ageMs(): number {
+    return this.#word(4) * 1000 + this.#word(8) / 1e6;
+  }
+
+  get priority(): number {
+    return this.#reply.readUInt16BE(this.#start + 12);
+  }
+
+  get cookie(): bigint {
+    return this.#reply.readBigUInt64BE(this.#start + 24);
+  }
+
+  get packets(): number {
+    return this.#word(32) * 2 ** 32 + this.#word(36);
+  }
+
+  get bytes(): number {
+    return this.#word(40) * 2 ** 32 + this.#word(44);
+  }
+
+  /** For `decodeFields`. */
+  get match(): Buffer {
+    return this.#reply.subarray(this.#start + 52, this.#matchEnd);
+  }
+
+  get instructions(): Buffer {
+    return this.#reply.subarray(this.#instructionsStart, this.#end);
+  }
+
+  /** Table, priority and match, which identify a flow in its bridge. */
+  get id(): string {
+    return [this.table, this.priority, this.#reply.toString('base64', this.#start + 52, this.#matchEnd)].join(' ');
+  }
+
+  /** The lowest 32 bits of the `metadata` that the flow matches. */
+  get metadata(): number | undefined {
+    const reply = this.#reply;
+    for (let at = this.#start + 52, end = this.#matchEnd; at + 12 <= end; at += 4 + reply.readUInt8(at + 3))
+      if (reply.readInt32BE(at) === layouts.metadata.field) return reply.readUInt32BE(at + 8);
+    return undefined;
+  }
+
+  /** The lowest 32 bits of the last value that the actions give a field. All actions begin at multiples of 8 bytes, also those inside a `clone`. */
+  lastValueSet(name: keyof typeof layouts): number | undefined {
+    const reply = this.#reply;
+    const { action, field, value } = layouts[name];
+    // One byte rules out most actions, and is much faster to read than a word.
+    const fieldNumber = (field >> 8) & 0xff;
+    for (let at = this.#end - 16, first = this.#instructionsStart; at >= first; at -= 8)
+      if (reply[at + 6] === fieldNumber && reply.readInt32BE(at + 4) === field && reply.readInt32BE(at) === action)
+        return reply.readUInt32BE(at + value);
+    return undefined;
+  }
+
+  #word(offset: number): number {
+    return this.#reply.readUInt32BE(this.#start + offset);
+  }
+
+  get #matchEnd(): number {
+    return this.#start + 48 + this.#reply.readUInt16BE(this.#start + 50);
+  }
+
+  get #instructionsStart(): number {
+    return this.#start + paddedLength(this.#matchEnd - this.#start);
+  }
+}

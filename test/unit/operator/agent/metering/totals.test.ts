@@ -1,0 +1,165 @@
+// From the counters of flows to totals that only grow, and that never contain a packet twice.
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import type { CountingFlow } from '../../../../../operator/agent/metering/flow-reader.ts';
+import { crossingsBetween, type Path } from '../../../../../operator/agent/metering/paths.ts';
+import { Totals } from '../../../../../operator/agent/metering/totals.ts';
+
+type Flow = Omit<CountingFlow['flow'], 'ageMs'> & Pick<CountingFlow, 'crossings'> & { readonly installedAt: number };
+
+const flow = (path: Path, packets: number, more: Partial<Flow> = {}): Flow => ({
+  id: path,
+  cookie: 1n,
+  installedAt: 0,
+  packets,
+  bytes: 100 * packets,
+  crossings: [{ vpc: 'a', direction: 'egress', path }],
+  ...more,
+});
+
+const readingAt = (now: number, flows: readonly Flow[]) => ({
+  askedAt: now,
+  answeredAt: now + 50,
+  flows: flows.map((each) => ({ flow: { ...each, ageMs: now + 20 - each.installedAt }, crossings: each.crossings })),
+});
+
+/** Reads once a minute. */
+function meter(first: readonly Flow[] = []) {
+  let totals = new Totals();
+  const self = {
+    now: 0,
+    tenant: 'shop' as string | undefined,
+    restart() {
+      totals = Totals.parse(totals.serialize());
+    },
+    read(...flows: readonly Flow[]): Record<string, number> {
+      self.now += 60_000;
+      totals.add(readingAt(self.now, flows), () => self.tenant);
+      for (const { bytes, packets } of totals.all) assert.equal(bytes, 100 * packets);
+      return Object.fromEntries(totals.all.map(({ path, packets }) => [path, packets]));
+    },
+  };
+  self.read(...first);
+  return self;
+}
+
+describe('the totals of metering', () => {
+  it('leave out what the flows had counted before the first reading', () => {
+    assert.deepEqual(meter([flow('nodes', 50)]).read(flow('nodes', 57)), { nodes: 7 });
+  });
+
+  it('notice a flow that was installed again, also if it has passed its former count', () => {
+    const m = meter();
+    m.read(flow('nodes', 10));
+    assert.deepEqual(m.read(flow('nodes', 30, { installedAt: m.now + 1000 })), { nodes: 40 });
+  });
+
+  it('continue with a flow that has got a new cookie, and kept its counters', () => {
+    const m = meter();
+    m.read(flow('nodes', 10));
+    assert.deepEqual(m.read(flow('nodes', 30, { installedAt: m.now + 1000, cookie: 2n })), { nodes: 30 });
+  });
+
+  it("wait for a flow's names and for its Vpc", () => {
+    const m = meter();
+    m.tenant = undefined;
+    assert.deepEqual(m.read(flow('nodes', 5)), {});
+    m.tenant = 'shop';
+    assert.deepEqual(m.read(flow('nodes', 6)), { nodes: 6 });
+    assert.deepEqual(m.read(flow('nodes', 7, { crossings: [] })), { nodes: 6 });
+    assert.deepEqual(m.read(flow('nodes', 8)), { nodes: 8 });
+  });
+
+  it("take a deleted Vpc's last packets, and end its series after a quarter of an hour", () => {
+    const m = meter([flow('nodes', 0)]);
+    m.tenant = undefined;
+    m.read(flow('nodes', 3));
+    for (let minute = 0; minute < 15; minute++) assert.deepEqual(m.read(), { nodes: 3 });
+    assert.deepEqual(m.read(), {});
+  });
+
+  it("do not give a Vpc's earlier traffic to its next tenant", () => {
+    const m = meter();
+    m.read(flow('nodes', 10));
+    m.tenant = 'bank';
+    assert.deepEqual(m.read(flow('nodes', 12)), { nodes: 2 });
+  });
+
+  it("split a Gateway's traffic, also if a policy's counter is ahead of the link's", () => {
+    const m = meter();
+    assert.deepEqual(m.read(flow('gateway', 10), flow('floating_ip', 14)), {
+      gateway: 0,
+      floating_ip: 10,
+      load_balancer: 0,
+    });
+    assert.deepEqual(m.read(flow('gateway', 25), flow('floating_ip', 20), flow('load_balancer', 2)), {
+      gateway: 3,
+      floating_ip: 20,
+      load_balancer: 2,
+    });
+  });
+
+  it("grow, and add up to the link's packets whatever the policies count", () => {
+    const step = fc.record({
+      sent: fc.nat(50),
+      isNew: fc.boolean(),
+      restarts: fc.boolean(),
+      floating: fc.nat(200),
+      balanced: fc.nat(200),
+    });
+    const property = fc.property(fc.array(step), (steps) => {
+      const m = meter();
+      let [all, counter, installedAt] = [0, 0, 0];
+      let last: Record<string, number> = {};
+      for (const { sent, isNew, restarts, floating, balanced } of steps) {
+        if (restarts) m.restart();
+        if (isNew) [counter, installedAt] = [0, m.now + 100];
+        counter += sent;
+        all += sent;
+        const totals = m.read(
+          flow('gateway', counter, { installedAt }),
+          flow('floating_ip', floating),
+          flow('load_balancer', balanced),
+        );
+        assert.equal(totals.gateway! + totals.floating_ip! + totals.load_balancer!, all);
+        for (const [path, packets] of Object.entries(last)) assert.ok(totals[path]! >= packets);
+        last = totals;
+      }
+    });
+    fc.assert(property, { seed: 1 });
+  });
+
+  it('continue from the file of release 0.4.7', () => {
+    const totals = Totals.parse('{"totals":[["a","shop","egress","nodes",900,9,4000]],"flows":[["nodes",1,10,400,4]]}');
+    totals.add(readingAt(5000, [flow('nodes', 5)]), () => 'shop');
+    assert.deepEqual(
+      totals.all.map(({ bytes }) => bytes),
+      [1000],
+    );
+  });
+
+  it('begin at 0 with a damaged file', () => {
+    const negative = '{"totals":[["a","shop","egress","nodes",-1,9,0]],"flows":[]}';
+    for (const text of ['', '{', 'null', '[]', '{"totals":[]}', '{"totals":[null],"flows":[]}', negative]) {
+      const totals = Totals.parse(text);
+      totals.add(readingAt(5000, [flow('nodes', 5)]), () => 'shop');
+      assert.deepEqual(
+        totals.all.map(({ bytes }) => bytes),
+        [0],
+        text,
+      );
+    }
+  });
+});
+
+describe('the paths of metering', () => {
+  it("are those at a Vpc's router only", () => {
+    const of = (from: string, to: string) => crossingsBetween(from, to).map((each) => Object.values(each).join(' '));
+    assert.deepEqual(of('vpc/a', 'vpc/b'), ['a egress peering', 'b ingress peering']);
+    assert.deepEqual(of('peering/far', 'vpc/a'), ['a ingress peering']);
+    assert.deepEqual(of('vpc/a', 'subnet/web'), []);
+    assert.deepEqual(of('gateway/edge', 'gateway-link/edge'), []);
+    assert.deepEqual(of('platform/n1', 'platform-link/a'), []);
+    assert.deepEqual(of('vpc/a', 'foreign'), []);
+  });
+});

@@ -1,0 +1,30 @@
+// Who may read which metrics.
+import assert from 'node:assert/strict';
+import { Gauge, Registry } from 'prom-client';
+import { metricsFor } from '../../../../operator/process/metrics-access.ts';
+
+describe('access to metrics', () => {
+  const registry = new Registry();
+  for (const name of ['health', 'traffic']) new Gauge({ name, help: name, registers: [registry] });
+
+  async function served(token: string | undefined, remoteAddress: string | undefined, authorization?: string) {
+    const request = { socket: { remoteAddress }, headers: { authorization } } as never;
+    return (await metricsFor(request, registry, { token, confidential: ['traffic'] }))?.match(/^\w+/gm)?.join();
+  }
+
+  it('is complete on loopback', async () => {
+    for (const address of ['127.0.0.1', '::1', '::ffff:127.0.0.1'])
+      for (const token of [undefined, 'secret']) assert.equal(await served(token, address), 'health,traffic');
+  });
+
+  it('lacks the confidential metrics elsewhere, while the program has no token', async () => {
+    for (const address of ['10.127.0.1', '::11', 'fd00::1', '::ffff:10.0.0.1', undefined])
+      for (const token of [undefined, '', '\n']) assert.equal(await served(token, address, 'Bearer '), 'health');
+  });
+
+  it('needs the token if the program has one', async () => {
+    for (const sent of [undefined, 'secret', 'Bearer', 'Bearer secre', 'Basic secret'])
+      assert.equal(await served('secret', '10.0.0.1', sent), undefined);
+    assert.equal(await served('secret\n', '10.0.0.1', 'Bearer secret'), 'health,traffic');
+  });
+});
