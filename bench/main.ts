@@ -24,6 +24,7 @@
 //   node-ports    NODE_PORTS=5000 on a node;  DOOR_PORTS=50 at the addresses of NODES=100 in OVN
 //   platform-access  TENANTS=100 with two dual-stack Subnets and Services each, and clients on three nodes
 //   tenants       TENANTS=100,1000 VpcClaims on NODES=200;  TENANT_ROUNDS=3 of each change;  BASELINE=no leaves out version 0.4.0
+//   scrape        SCRAPED_TENANTS=1000 with ten pods each;  SCRAPES=20
 //   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=50 of each sort;  CHURN_ROUNDS=3
 //   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
 //   beside        BESIDE_LONE_PODS=3 one by one, and BESIDE_BURST=10 at once, in BESIDE_ROUNDS=3
@@ -56,6 +57,7 @@ import { podStart } from './pod-start.ts';
 import { goalText, type ItemResult, writeReport } from './report.ts';
 import { memory, restart } from './restart.ts';
 import { busyCores, rounded } from './runner.ts';
+import { scrape } from './scrape.ts';
 import { tenants } from './tenants/index.ts';
 import { commit, machine } from './versions.ts';
 
@@ -78,6 +80,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   'node-ports': { title: 'What node ports cost', measure: nodePorts },
   'platform-access': { title: 'What platform access costs', measure: platformAccess },
   tenants: { title: 'Many tenants', measure: tenants },
+  scrape: { title: 'What a scrape costs', measure: scrape },
   'first-packet': { title: 'From a bound pod to its first packet', measure: firstPacket },
   'pod-start': { title: 'From a new pod until it is Ready', measure: podStart },
   beside: { title: 'Unrelated pods beside another network plugin', measure: beside },

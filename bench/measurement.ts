@@ -17,6 +17,7 @@ export const itemNames = [
   'node-ports',
   'platform-access',
   'tenants',
+  'scrape',
   'first-packet',
   'pod-start',
   'beside',

@@ -20,6 +20,7 @@ import { routeRescue } from './kernel/route-rescue.ts';
 import { metering } from './metering/task.ts';
 import { guestArrivals } from './migrations/guest-arrivals.ts';
 import { migratingConnections } from './migrations/migrating-connections.ts';
+import { monitoring } from './monitoring/task.ts';
 import { domainNames } from './names/task.ts';
 import { recentRelays } from './node-links/recent-relays.ts';
 import { standIns } from './node-links/stand-ins.ts';
@@ -63,6 +64,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   metering,
   neighbourTables,
   closedConnections,
+  monitoring,
   podMtu,
   pods,
 ];

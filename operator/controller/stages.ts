@@ -20,6 +20,7 @@ import { Flows } from './flows/flows.ts';
 import { hybridAnnotationsStage } from './hybrid/hybrid-annotations.ts';
 import { Inspections } from './inspections/inspections.ts';
 import { KnownFaults } from './known-faults.ts';
+import { Monitoring } from './monitoring/monitoring.ts';
 import { NamesProgress } from './names/names-progress.ts';
 import { AgentPresence } from './nodes/agent-presence.ts';
 import { ChassisSweeper } from './nodes/chassis-sweeper.ts';
@@ -106,6 +107,7 @@ export const stageFactories: readonly StageFactory[] = [
   (context, { events }) => oversizePoliciesStage(context, events),
   (context, { events, registry }) => new KnownFaults(context, events, registry),
   northdCheckStage,
+  (context, services) => new Monitoring(context, services),
   (context, { northbound, installation }) => new NamesProgress(context, northbound, { installation }),
   (context) => new AgentPresence(context),
   nodeLabels,

@@ -8,6 +8,16 @@ export const mostOf = (limit: number): string => `At least ${WARNING_PERCENT} % 
 
 export const withCommas = (limit: number): string => String(limit).replace(/\B(?=(\d{3})+$)/g, ',');
 
+/** How much of a limit is in use. */
+export type LimitUse = readonly [used: number, limit: number];
+
+/** Addresses and ranges are running out when only this share is free. That is too late for a small stock, which keeps `least`, or half of its size. */
+export const reserve = { percent: 100 - WARNING_PERCENT, least: 5 } as const;
+
+/** Whether only the reserve is free. operator/monitoring/capacities.ts has the same rule in PromQL. */
+export const isRunningOut = (free: number, size: number): boolean =>
+  free * 100 <= size * reserve.percent || free <= Math.min(size / 2, reserve.least);
+
 /** Whether so much of a limit is in use that a condition warns. */
 export const isNearLimit = (used: number, limit: number): boolean => used * 100 >= limit * WARNING_PERCENT;
 

@@ -7,11 +7,17 @@ import { probeMetrics } from '../../operator/agent/join-network/tunnel-metrics.t
 import { kernelMetrics } from '../../operator/agent/kernel/metrics.ts';
 import { lineMetrics as agentLineMetrics } from '../../operator/agent/line-metrics.ts';
 import { trafficMetrics } from '../../operator/agent/metering/metrics.ts';
+import { vpcConnectionMetrics, zoneMetrics } from '../../operator/agent/monitoring/connection-metrics.ts';
+import { datapathMetrics } from '../../operator/agent/monitoring/datapath-metrics.ts';
 import { addMetrics, sandboxMetrics } from '../../operator/agent/pods/metrics.ts';
 import { outsideByteMetrics } from '../../operator/agent/qos/byte-metrics.ts';
 import { encryptionMetrics } from '../../operator/controller/encryption/encryption-metrics.ts';
 import { knownFaultMetric } from '../../operator/controller/known-faults.ts';
 import { lineMetrics } from '../../operator/controller/line-metrics.ts';
+import { capacityMetrics } from '../../operator/controller/monitoring/capacity-metrics.ts';
+import { ClaimMetrics } from '../../operator/controller/monitoring/claim-metrics.ts';
+import { conditionMetrics } from '../../operator/controller/monitoring/condition-metrics.ts';
+import { gatewayMetrics } from '../../operator/controller/monitoring/gateway-metrics.ts';
 import { namespaceRowMetrics } from '../../operator/controller/namespace-rows.ts';
 import { northdCheckMetrics } from '../../operator/controller/northd-check/northd-check.ts';
 import { OvnMetrics } from '../../operator/controller/ovn-metrics.ts';
@@ -28,6 +34,10 @@ const ofController: readonly Register[] = [
   namespaceRowMetrics,
   knownFaultMetric,
   northdCheckMetrics,
+  capacityMetrics,
+  conditionMetrics,
+  gatewayMetrics,
+  (registry, source) => new ClaimMetrics(registry, source),
   (registry, source) => new OvnMetrics(registry, source),
 ];
 
@@ -35,6 +45,9 @@ const ofAgent: readonly Register[] = [
   addMetrics,
   bgpMetrics,
   conntrackMetrics,
+  datapathMetrics,
+  vpcConnectionMetrics,
+  zoneMetrics,
   dropMetrics,
   kernelMetrics,
   agentLineMetrics,
@@ -65,11 +78,12 @@ function tableOf(registry: Registry): string {
 export function metricsPage(): readonly string[] {
   return [
     '# Metrics',
-    'By default, the controller and the agents serve `/metrics` only on loopback. To let Prometheus scrape them, [set another listen address](../install/install.md#monitoring). Each series has the label `program`, which names the program that exports it. ' +
+    'By default, the controller and the agents serve `/metrics` only on loopback. To let Prometheus scrape them, [set another listen address](../operate/monitoring.md). Each series has the label `program`, which names the program that exports it. ' +
       'Both programs also export the usual `process_*` and `nodejs_*` metrics. See also [the alerts](../../operator/monitoring/README.md).',
     '## Both programs',
     tableOf(registryOf([watchMetrics], createMetrics('reference').registry)),
     '## Controller',
+    'Only the leader exports the series about addresses, limits, objects, Gateways and ports.',
     tableOf(registryOf(ofController)),
     '## Agent',
     tableOf(registryOf(ofAgent)),

@@ -17,7 +17,6 @@ export function conntrackMetrics(registry: Registry): void {
       name,
       help,
       registers: [registry],
-      // Synchronous: Node.js drops a late answer to a client that has closed its sending side.
       collect() {
         try {
           this.set(Number(readFileSync(`/proc/sys/net/netfilter/nf_conntrack_${file}`, 'utf8')));

@@ -1,6 +1,7 @@
 /** Puts the counters of used and free addresses into the store, from which the statuses of Subnets are written. */
 import type { Pools } from '../../../src/allocation/pools.ts';
 import type { SubnetUsage } from '../../../src/model/addressing/usage.ts';
+import { isRunningOut } from '../../../src/model/capacity.ts';
 import type { StageContext } from '../stage.ts';
 
 /** Milliseconds between two publications. */
@@ -8,11 +9,11 @@ const INTERVAL_MS = 5000;
 /** The same for each node, if that is more: every agent gets each status of a Subnet. */
 const MS_FOR_A_NODE = 30;
 
-/** Whether less than a tenth of the addresses of a Subnet, or of one of its pools, is free. */
+/** Whether the addresses of a Subnet, or of one of its pools, are running out. */
 const isScarce = (usage: SubnetUsage): boolean =>
   [usage, ...(usage.pools ?? [])]
     .flatMap(({ ipv4, ipv6 }) => [ipv4, ipv6])
-    .some((family) => family !== undefined && BigInt(family.available) * 10n <= BigInt(family.total));
+    .some((family) => family !== undefined && isRunningOut(Number(family.available), Number(family.total)));
 
 /** The counters of all Subnets. */
 export class UsageCounters {

@@ -20,6 +20,17 @@ export interface GuardedLink extends Pick<NodeLink, 'devices' | 'egress' | 'bala
   readonly limit: number | undefined;
 }
 
+export const guardTableName = 'subnetes-link-guard';
+
+const chainName = (purpose: string, veth: string): string => `${purpose}-${veth}`;
+
+/** The chains of a link that can have a limit, with the direction as the Vpc sees it. */
+export const limitChains = (veth: string): readonly { readonly chain: string; readonly direction: string }[] => [
+  { chain: chainName('to', veth), direction: 'ingress' },
+  { chain: chainName('from', veth), direction: 'egress' },
+  { chain: chainName('input', veth), direction: 'egress' },
+];
+
 /**
  * The table. It has named parts, so the counts of connections survive its changes and a restart of the agent.
  * @param interfaces the node's interfaces into attached Vpcs
@@ -43,8 +54,8 @@ export function guardTableOf(
   const jumps: Record<'input' | 'from' | 'to', string[]> = { input: [], from: [], to: [] };
   for (const { devices, egress, ports = [], balanced = [], limit } of links) {
     const addChain = (purpose: keyof typeof jumps, rules: readonly string[]): void => {
-      chains.set(`${purpose}-${devices.veth}`, { rules });
-      jumps[purpose].push(`"${devices.veth}" : jump ${purpose}-${devices.veth}`);
+      chains.set(chainName(purpose, devices.veth), { rules });
+      jumps[purpose].push(`"${devices.veth}" : jump ${chainName(purpose, devices.veth)}`);
     };
     addChain('to', limitRules('oif', limit));
     if (!egress) continue;
@@ -71,7 +82,7 @@ export function guardTableOf(
     rules: [invalid, ...dispatch('iifname', jumps.from), ...dispatch('oifname', jumps.to)],
   });
   return {
-    ...table('subnetes-link-guard', []),
+    ...table(guardTableName, []),
     content: { sets, chains, elements: publicParts.elements },
     needs: 'The kernel needs the module nft_connlimit.',
   };

@@ -64,11 +64,7 @@ export function nodeLinksKernel(
     device === undefined ? undefined : { device, clients },
     vethsOf(world),
   );
-  const guarded = new Set([
-    ...links.filter(({ egress, exposed }) => egress || exposed),
-    ...services.filter(hasRelays),
-    ...gateways,
-  ]);
+  const guarded = new Set(guardedLinks(world, node));
   const sources = [
     ...attachments.flatMap(({ vpc, interface: name, addresses = [] }) =>
       tenantSources(world, vpc, addresses).map((address) => ({ devices: `"${name}"`, address })),
@@ -105,6 +101,13 @@ export function nodeLinksKernel(
     }),
   ]);
 }
+
+/** The links that carry a tenant's outside traffic, and so have chains in the guard table. */
+export const guardedLinks = (world: World<AgentInputs>, node: string): readonly (NodeLink | ServiceLink)[] => [
+  ...world.derive(nodeLinks, node).filter(({ egress, exposed }) => egress || exposed),
+  ...world.derive(serviceLinks, node).filter(hasRelays),
+  ...world.derive(gatewayLinks, node),
+];
 
 const hasRelays = ({ exposed, shared }: ServiceLink): boolean => exposed.length + shared.length > 0;
 

@@ -1,5 +1,5 @@
 /** The limits on the numbers of links, from which their addresses follow. */
-import { isNearLimit, mostOf, withCommas } from '../../model/capacity.ts';
+import { isNearLimit, type LimitUse, mostOf, withCommas } from '../../model/capacity.ts';
 import { gatewaysWithLink, peeringsByVpc, vpcsWithLink } from '../../model/capacity-indexes.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfVpc } from '../../model/indexes.ts';
@@ -58,14 +58,20 @@ export function missingGatewayLink(world: World<Inputs>, gateway: Inputs['Gatewa
   return isMissing ? noNumber('this Gateway carries no traffic') : undefined;
 }
 
-/** The warnings for the whole cluster. */
-export function linkWarnings(world: World<Inputs>): readonly (string | false)[] {
+/** The limits of the whole cluster. */
+export function linkLimits(world: World<Inputs>): Readonly<Record<'numbers' | 'nodes', LimitUse>> {
   const used =
     world.count(vpcsWithLink, 'node') + world.count(vpcsWithLink, 'service') + world.count(gatewaysWithLink, '');
+  return { numbers: [used, mostVeths], nodes: [world.all('NodeNetwork').length, mostNodes] };
+}
+
+/** The warnings for the whole cluster. */
+export function linkWarnings(world: World<Inputs>): readonly (string | false)[] {
+  const { numbers, nodes } = linkLimits(world);
   return [
-    isNearLimit(used, mostVeths) &&
+    isNearLimit(...numbers) &&
       `${mostOf(mostVeths)} numbers for links to the nodes are in use. ${takers} Delete unused Vpcs, or put new tenants into another cluster.`,
-    isNearLimit(world.all('NodeNetwork').length, mostNodes) &&
+    isNearLimit(...nodes) &&
       `${mostOf(mostNodes)} nodes that can reach the Services of private Vpcs have joined. Put further nodes into another cluster.`,
   ];
 }

@@ -2,7 +2,7 @@
  * The limits of VXLAN, whose header has 12 bits for the key of a logical switch or router, and 11 for that of a port. Geneve has room for 16 million
  * switches and routers. ovn-northd gives out the keys, so only the southbound database knows who has got none.
  */
-import { isNearLimit, mostOf, withCommas } from '../../model/capacity.ts';
+import { isNearLimit, type LimitUse, mostOf, withCommas } from '../../model/capacity.ts';
 import { datapathsOfOwner, keyedDatapaths } from '../../model/capacity-indexes.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { Finding } from '../../model/verdict.ts';
@@ -50,13 +50,23 @@ export function missingPortKeys(world: World<Inputs>, nodes: number): Finding | 
   };
 }
 
+/** The limits of the whole cluster; `undefined` if no node uses VXLAN. */
+export function vxlanLimits(world: World<Inputs>): Readonly<Record<'datapaths' | 'nodes', LimitUse>> | undefined {
+  if (!world.derive(usesVxlan, '')) return undefined;
+  return {
+    datapaths: [world.count(datapathsOfOwner, ''), mostVxlanDatapaths],
+    nodes: [world.all('NodeNetwork').length, mostPorts.VXLAN],
+  };
+}
+
 /** The warnings for the whole cluster. */
 export function tunnelKeyWarnings(world: World<Inputs>): readonly (string | false)[] {
-  if (!world.derive(usesVxlan, '')) return [];
+  const limits = vxlanLimits(world);
+  if (!limits) return [];
   const used = [
-    isNearLimit(world.count(datapathsOfOwner, ''), mostVxlanDatapaths) &&
+    isNearLimit(...limits.datapaths) &&
       `${mostOf(mostVxlanDatapaths)} logical switches and routers that OVN can have with VXLAN are in use. Further Vpcs, Subnets and Gateways will not work.`,
-    isNearLimit(world.all('NodeNetwork').length, mostPorts.VXLAN) &&
+    isNearLimit(...limits.nodes) &&
       `${mostOf(mostPorts.VXLAN)} nodes that OVN can connect to a Vpc with VXLAN have joined.`,
   ];
   return used.some(Boolean) ? [...used, `${useGeneve}.`] : [];

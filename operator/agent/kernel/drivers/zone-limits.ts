@@ -6,6 +6,7 @@
  * limit is given, pods have one only while the table is nearly full. It counts the connections that begin after it was set, and no
  * closed ones: connections/closed-connections.ts deals with those.
  */
+import { limitedZones } from '../../../../src/kernel/limit-counters.ts';
 import type { ZoneLimits } from '../../../../src/kernel/objects.ts';
 import { measures, TABLE_POLL_MS, tableUse } from '../../connections/table-use.ts';
 import { askSwitch } from '../../host/control-socket.ts';
@@ -43,8 +44,8 @@ export class ZoneLimitDriver implements Driver<ZoneLimits> {
     clearInterval(this.#poll);
     if (!object) return [];
     const { datapath, zones } = object;
-    const shown = (await askSwitch('dpctl/ct-get-limits', datapath)).matchAll(/zone=(\d+),limit=(\d+)/g);
-    const present = new Map([...shown].map(([, zone, value]) => [Number(zone), Number(value)]));
+    const shown = limitedZones(await askSwitch('dpctl/ct-get-limits', datapath));
+    const present = new Map([...shown].map(([zone, use]) => [zone, use.limit]));
     const limit = object.limit ?? limitByUse(this.#isLimited || zones.some((zone) => present.has(zone)));
     this.#isLimited = limit > 0;
     if (object.limit === undefined)

@@ -1,0 +1,72 @@
+// Item `scrape`: the CPU time that Prometheus costs the leading controller of many tenants.
+import { controllerMemory } from '../operator/install/programs.ts';
+import { Bed } from '../test/support/bed/bed.ts';
+import type { Program } from '../test/support/bed/program.ts';
+import { upTo } from './economy-world.ts';
+import type { Finding } from './measurement.ts';
+import { size, step } from './runner.ts';
+import { SimulatedChassis } from './simulated-chassis.ts';
+import { copyTenants } from './tenants/copies.ts';
+import { Meter } from './tenants/meter.ts';
+import { Objects, until } from './tenants/objects.ts';
+import { podNames } from './tenants/tenant.ts';
+import { benchEtcd, nodeVersion } from './versions.ts';
+
+const NODES = 10;
+const INTERVAL_MS = 30_000;
+
+/** Returns the leader, once all ports are bound. */
+async function fill(bed: Bed, chassis: SimulatedChassis, tenants: number): Promise<Program> {
+  const objects = new Objects(bed.kube.api, chassis);
+  process.env.SUBNETES_NODE_FLAGS = controllerMemory.join(' ');
+  const args = ['--log-level=info', '--lease-duration=600', '--renew-deadline=500'];
+  const start = async () => (await bed.startController({ args })).ready(900);
+  await bed.kube.install();
+  await objects.configure();
+  await chassis.register(await Promise.all(upTo(NODES, () => objects.addNode())));
+  const first = await start();
+  await objects.addNetwork(0);
+  await objects.addWorkload(0);
+  await bed.kubectl('-n', 't0', 'wait', '--for=condition=Ready', '--timeout=5m', 'ips.subnetes.io', '--all');
+  await first.stop();
+  step(`copying a tenant to ${tenants}`);
+  await copyTenants(bed.kube, tenants, NODES);
+  const leader = await start();
+  step('their ports');
+  await until('all ports are bound', () => chassis.bound('t') >= tenants * podNames.length);
+  return leader;
+}
+
+/** The item. */
+export async function scrape(): Promise<readonly Finding[]> {
+  const sizes = { SCRAPED_TENANTS: size('SCRAPED_TENANTS', 1000), SCRAPES: size('SCRAPES', 20) };
+  const bed = await Bed.up({ nodes: 0, kubernetes: true, etcd: await benchEtcd(), memoryLimit: '4GiB' });
+  const chassis = new SimulatedChassis(bed.southbound.unix);
+  try {
+    chassis.southbound.start();
+    const leader = await fill(bed, chassis, sizes.SCRAPED_TENANTS);
+    const meter = new Meter(() => ({ controller: leader.daemon.program }), async () => 0);
+    await meter.rest(5);
+    await meter.calibrate();
+    const read = () => leader.get('/metrics');
+    const first = await meter.of(read);
+    const { cpuMs } = await meter.ofSeries(sizes.SCRAPES, read);
+    const series = (await read())?.body.match(/^\w/gm)?.length;
+    return [
+      {
+        item: 'scrape',
+        what: `CPU time of the controller for a scrape, with ${sizes.SCRAPED_TENANTS.toLocaleString('en')} tenants`,
+        unit: 'ms',
+        value: cpuMs.controller!,
+        ceiling: { what: 'the time between two scrapes', value: INTERVAL_MS },
+        goal: { of: 'ratio', atMost: 0.01 },
+        note: `${series} series. The first scrape also reads the port bindings, and took ${Math.round(first.cpuMs.controller!)} ms.`,
+        sizes,
+        versions: nodeVersion,
+      },
+    ];
+  } finally {
+    await chassis.southbound.stop();
+    await bed.down();
+  }
+}

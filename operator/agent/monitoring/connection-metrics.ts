@@ -1,0 +1,112 @@
+/** The metrics of the limits on connections. They have series for each Vpc, and none for single pods. */
+import type { Registry } from 'prom-client';
+import type { ZoneUse } from '../../../src/kernel/limit-counters.ts';
+import { type AgentInputs, local } from '../../../src/node/facts.ts';
+import { mostZones } from '../../../src/node/host/conntrack-zones.ts';
+import { limitChains } from '../../../src/node/node-links/guard-table.ts';
+import { guardedLinks } from '../../../src/node/node-links/kernel.ts';
+import { ipBehindSandbox } from '../../../src/node/pods/sandbox-ip.ts';
+import type { World } from '../../../src/store/store.ts';
+import { connectionLimitOf } from '../../../src/topology/node-links/open-destinations.ts';
+import { scrapedCounter, scrapedGauge } from '../../process/scraped-metrics.ts';
+
+export interface ConnectionSources {
+  readonly world: World<AgentInputs>;
+  readonly node: string;
+  /** By the chain of the guard table. */
+  drops(): Promise<ReadonlyMap<string, number> | undefined>;
+  zones(): Promise<ReadonlyMap<number, ZoneUse> | undefined>;
+}
+
+const labelNames = ['vpc', 'tenant'] as const;
+
+const labelsOf = (world: World<AgentInputs>, vpc: string) => ({
+  vpc,
+  tenant: world.get('Vpc', vpc)?.part?.namespace ?? '',
+});
+
+/** Adds the metrics of `connectionsPerNode`. nftables does not show how many connections it has counted. */
+export function vpcConnectionMetrics(registry: Registry, sources: ConnectionSources): void {
+  scrapedGauge(
+    registry,
+    {
+      name: 'subnetes_vpc_connections_limit',
+      help: 'Connections that this node forwards for a Vpc in each direction (connectionsPerNode)',
+      labelNames,
+    },
+    function* () {
+      const { world, node } = sources;
+      for (const vpc of new Set(guardedLinks(world, node).map((link) => link.vpc))) {
+        const limit = connectionLimitOf(world, vpc);
+        if (limit !== undefined) yield [labelsOf(world, vpc), limit];
+      }
+    },
+  );
+  scrapedCounter(
+    registry,
+    {
+      name: 'subnetes_vpc_connections_refused_total',
+      help: 'First packets of connections that this node dropped because the Vpc had reached connectionsPerNode',
+      labelNames: [...labelNames, 'direction'],
+    },
+    async () => {
+      const { world, node } = sources;
+      const links = guardedLinks(world, node);
+      const drops = links.length > 0 ? await sources.drops() : undefined;
+      return links.flatMap(({ vpc, devices }) =>
+        limitChains(devices.veth).flatMap(({ chain, direction }) => {
+          const packets = drops?.get(chain);
+          return packets === undefined ? [] : [[{ ...labelsOf(world, vpc), direction }, packets] as const];
+        }),
+      );
+    },
+  );
+}
+
+/** Adds the metrics of conntrack zones, of which each pod interface has one. */
+export function zoneMetrics(registry: Registry, sources: ConnectionSources): void {
+  const seriesOf = (field: keyof ZoneUse) => async () =>
+    [...(await fullestZones(sources))].map(([vpc, use]) => [labelsOf(sources.world, vpc), use[field]] as const);
+  scrapedGauge(
+    registry,
+    {
+      name: 'subnetes_pod_connections',
+      help: "Conntrack entries of the Vpc's busiest pod interface on this node. The series exists only while pods have a limit",
+      labelNames,
+    },
+    seriesOf('count'),
+  );
+  scrapedGauge(
+    registry,
+    {
+      name: 'subnetes_pod_connections_limit',
+      help: "Conntrack entries that a pod interface may have, by connectionsPerPod or because the node's table is nearly full",
+      labelNames,
+    },
+    seriesOf('limit'),
+  );
+  scrapedGauge(
+    registry,
+    { name: 'subnetes_conntrack_zones', help: 'Conntrack zones that OVN uses on this node', labelNames: [] },
+    () => [[{}, sources.world.get('Zones', local)?.byPort.size ?? 0]],
+  );
+  scrapedGauge(
+    registry,
+    { name: 'subnetes_conntrack_zones_limit', help: 'Conntrack zones that OVN can use on a node', labelNames: [] },
+    () => [[{}, mostZones]],
+  );
+}
+
+/** The fullest limited zone of each Vpc. */
+async function fullestZones({ world, zones }: ConnectionSources): Promise<ReadonlyMap<string, ZoneUse>> {
+  const fullest = new Map<string, ZoneUse>();
+  const limited = world.get('Host', local)?.datapath === 'System' ? await zones() : undefined;
+  for (const key of world.all('Sandbox')) {
+    const zone = world.get('Zones', local)?.byPort.get(world.get('Sandbox', key)?.port ?? '');
+    const use = zone === undefined ? undefined : limited?.get(zone);
+    if (!use?.limit) continue;
+    const vpc = world.get('Subnet', ipBehindSandbox(world, key)?.spec.subnet ?? '')?.spec.vpc ?? '';
+    if (use.count >= (fullest.get(vpc)?.count ?? 0)) fullest.set(vpc, use);
+  }
+  return fullest;
+}

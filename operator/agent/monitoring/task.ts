@@ -1,0 +1,33 @@
+/** Exports the node's limits on connections, and the packets that its datapath loses. */
+import { connectionLimitDrops, datapathCounters, limitedZones } from '../../../src/kernel/limit-counters.ts';
+import { kernelDatapath } from '../../../src/node/host/datapath.ts';
+import { guardTableName } from '../../../src/node/node-links/guard-table.ts';
+import { CommandError, runCommand } from '../host/command.ts';
+import { askSwitch } from '../host/control-socket.ts';
+import type { Core, Task } from '../task.ts';
+import { vpcConnectionMetrics, zoneMetrics } from './connection-metrics.ts';
+import { datapathMetrics } from './datapath-metrics.ts';
+import { sharedReading } from './shared-reading.ts';
+
+/** The task. It works only during a scrape. */
+export function monitoring({ options: { registry, onBug }, node, store: { world }, log }: Core): Task {
+  if (!registry) return {};
+  const reading = <T>(ask: () => Promise<string>, parse: (text: string) => T) =>
+    sharedReading(
+      () => ask().then(parse),
+      (error) => (error instanceof CommandError ? log.debug('cannot read a metric', { error }) : onBug(error)),
+    );
+  const sources = {
+    world,
+    node,
+    drops: reading(() => runCommand('nft', ['--terse', 'list', 'table', 'inet', guardTableName]), connectionLimitDrops),
+    zones: reading(() => askSwitch('dpctl/ct-get-limits', kernelDatapath), limitedZones),
+  };
+  datapathMetrics(
+    registry,
+    reading(() => askSwitch('dpctl/show'), datapathCounters),
+  );
+  vpcConnectionMetrics(registry, sources);
+  zoneMetrics(registry, sources);
+  return {};
+}

@@ -1,0 +1,53 @@
+/** The gauges of what can run out: addresses, the ranges of VpcClasses, and the cluster's hard limits. */
+import type { Registry } from 'prom-client';
+import type { Inputs } from '../../../src/model/facts.ts';
+import type { World } from '../../../src/store/store.ts';
+import {
+  classSupplies,
+  hardLimits,
+  poolAddresses,
+  type Stock,
+  subnetAddresses,
+} from '../../../src/topology/capacity/stocks.ts';
+import { scrapedGauge } from '../../process/scraped-metrics.ts';
+
+/** Adds them. @param leaderWorld the store, if this process leads */
+export function capacityMetrics(registry: Registry, leaderWorld: () => World<Inputs> | undefined): void {
+  function addPair<const Label extends string>(
+    name: string,
+    help: string,
+    labelNames: readonly Label[],
+    stocksOf: (world: World<Inputs>) => readonly Stock<Label>[],
+  ): void {
+    const seriesOf = (field: 'size' | 'free') => () => {
+      const world = leaderWorld();
+      return world ? stocksOf(world).map((stock) => [stock.labels, stock[field]] as const) : [];
+    };
+    scrapedGauge(registry, { name, help, labelNames }, seriesOf('size'));
+    scrapedGauge(registry, { name: `${name}_free`, help: `The unused part of ${name}`, labelNames }, seriesOf('free'));
+  }
+  addPair(
+    'subnetes_subnet_addresses',
+    'Assignable addresses of a Subnet. Each of its pools has its own series, and the series with an empty pool counts the other addresses',
+    ['subnet', 'pool', 'family', 'vpc', 'tenant'],
+    subnetAddresses,
+  );
+  addPair(
+    'subnetes_load_balancer_addresses',
+    'Addresses of a LoadBalancerIPPool. A pool with spec.subnet has no series, because it shares the addresses of that Subnet',
+    ['pool', 'family'],
+    poolAddresses,
+  );
+  addPair(
+    'subnetes_class_ranges',
+    "Ranges of the default prefix length that fit into a VpcClass's networks",
+    ['class', 'family'],
+    classSupplies,
+  );
+  addPair(
+    'subnetes_hard_limit',
+    'A fixed limit of the cluster: link_numbers, service_link_nodes, and with VXLAN also vxlan_datapaths and vxlan_nodes',
+    ['limit'],
+    hardLimits,
+  );
+}

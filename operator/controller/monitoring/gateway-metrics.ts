@@ -1,0 +1,49 @@
+/** The gauges of Gateways. They repeat the status, so they agree with `kubectl get`. */
+import type { Registry } from 'prom-client';
+import { findCondition, type Gateway, labels } from '../../../src/api/index.ts';
+import { scrapedGauge } from '../../process/scraped-metrics.ts';
+
+const labelNames = ['gateway', 'vpc', 'tenant'] as const;
+
+const labelsOf = ({ metadata, spec }: Gateway) => ({
+  gateway: metadata.name,
+  vpc: spec.vpc,
+  tenant: metadata.labels?.[labels.claimNamespace] ?? '',
+});
+
+/** Adds them. @param gateways all Gateways, if this process leads */
+export function gatewayMetrics(registry: Registry, gateways: () => readonly Gateway[]): void {
+  scrapedGauge(
+    registry,
+    {
+      name: 'subnetes_gateway_ready',
+      help: 'Whether a Gateway is Ready. A Gateway that is being deleted has no series',
+      labelNames,
+    },
+    () =>
+      gateways()
+        .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
+        .map(
+          (each) =>
+            [labelsOf(each), Number(findCondition(each.status?.conditions, 'Ready')?.status === 'True')] as const,
+        ),
+  );
+  scrapedGauge(
+    registry,
+    { name: 'subnetes_gateway_standby_nodes', help: 'Nodes that could take over a Gateway', labelNames },
+    () => gateways().map((each) => [labelsOf(each), each.status?.standby ?? 0] as const),
+  );
+  scrapedGauge(
+    registry,
+    {
+      name: 'subnetes_gateway_active_node',
+      help: 'Has the value 1 for the node that carries a Gateway',
+      // Many scrape configurations set the label "node" themselves.
+      labelNames: [...labelNames, 'active_node'],
+    },
+    function* () {
+      for (const each of gateways())
+        if (each.status?.activeNode) yield [{ ...labelsOf(each), active_node: each.status.activeNode }, 1];
+    },
+  );
+}

@@ -1,0 +1,39 @@
+/** The stage that exports the cluster's capacity and health. Only the leader has these series, so a sum counts nothing twice. */
+import type { Registry } from 'prom-client';
+import type { Gateway } from '../../../src/api/index.ts';
+import { nodeOfChassis } from '../../../src/topology/gateways/gateway-placement.ts';
+import type { StageContext } from '../stage.ts';
+import { capacityMetrics } from './capacity-metrics.ts';
+import { ClaimMetrics, type ClaimMetricsOptions } from './claim-metrics.ts';
+import { conditionMetrics } from './condition-metrics.ts';
+import { gatewayMetrics } from './gateway-metrics.ts';
+
+interface Services extends Pick<ClaimMetricsOptions, 'northbound' | 'access' | 'installation'> {
+  readonly registry: Registry;
+}
+
+export class Monitoring {
+  readonly #claims: ClaimMetrics;
+  #leads = false;
+
+  constructor({ store, feed, log }: StageContext, { registry, northbound, access, installation }: Services) {
+    const { world } = store;
+    const leads = () => this.#leads;
+    capacityMetrics(registry, () => (leads() ? world : undefined));
+    feed.listen(conditionMetrics(registry, { leads, raw: (kind, key) => store.raw(kind, key) }));
+    gatewayMetrics(registry, () =>
+      leads() ? world.all('Gateway').map((name) => store.raw('Gateway', name) as Gateway) : [],
+    );
+    const nodeOf = (chassis: string) => world.derive(nodeOfChassis, chassis) ?? chassis;
+    this.#claims = new ClaimMetrics(registry, { northbound, access, installation, log, leads, nodeOf });
+  }
+
+  activate(): void {
+    this.#leads = true;
+  }
+
+  stop(): void {
+    this.#leads = false;
+    this.#claims.disconnect();
+  }
+}

@@ -1,0 +1,87 @@
+/**
+ * Finds the ports of pods that another chassis has claimed than the controller has requested. The request comes from the northbound database, which
+ * no node can write. During a live migration it names both nodes.
+ */
+import { ipKeyOfPort } from '../../../src/model/port-names.ts';
+import type { OvsdbClient, OvsdbClientOptions, Row, RowChange } from '../../../src/ovsdb/index.ts';
+import { readStamp } from '../../../src/reconcile/ownership.ts';
+
+/** What the southbound replica must have. */
+export const claimTables: OvsdbClientOptions['tables'] = {
+  Chassis: { columns: ['name'] },
+  Port_Binding: {
+    columns: ['logical_port', 'chassis', 'additional_chassis'],
+    indexes: ['logical_port'],
+    where: [['type', '==', '']],
+  },
+};
+
+export interface WrongClaimsOptions {
+  readonly northbound: OvsdbClient['replica'];
+  readonly southbound: OvsdbClient['replica'];
+  readonly installation: string;
+  /** Called when a chassis takes a port, but not when it only keeps a port whose pod has moved away. */
+  onClaim(port: string, chassis: string): void;
+}
+
+/** Follows both databases, and checks only the ports that change. */
+export class WrongClaims {
+  readonly #options: WrongClaimsOptions;
+  readonly #byPort = new Map<string, readonly string[]>();
+
+  constructor(options: WrongClaimsOptions) {
+    this.#options = options;
+    options.northbound.on('changes', this.#changed);
+    options.southbound.on('changes', this.#changed);
+  }
+
+  /** The names of the chassis that hold each such port now. */
+  get byPort(): ReadonlyMap<string, readonly string[]> {
+    return this.#byPort;
+  }
+
+  stop(): void {
+    this.#options.northbound.off('changes', this.#changed);
+    this.#options.southbound.off('changes', this.#changed);
+  }
+
+  readonly #changed = (changes: readonly RowChange[]): void => {
+    for (const { table, row, columns } of changes) {
+      if (table === 'Logical_Switch_Port' && columns.includes('options')) this.#check(String(row.name));
+      if (table !== 'Port_Binding') continue;
+      const port = String(row.logical_port);
+      for (const chassis of this.#check(port)) this.#options.onClaim(port, chassis);
+    }
+  };
+
+  /** Returns the chassis that were not wrong before. */
+  #check(port: string): readonly string[] {
+    const before = this.#byPort.get(port) ?? [];
+    const requested = this.#requested(port);
+    const wrong = requested ? this.#holders(port).filter((chassis) => !requested.includes(chassis)) : [];
+    if (wrong.length > 0) this.#byPort.set(port, wrong);
+    else this.#byPort.delete(port);
+    return wrong.filter((chassis) => !before.includes(chassis));
+  }
+
+  #requested(port: string): readonly string[] | undefined {
+    const { northbound, installation } = this.#options;
+    const owned = northbound
+      .table('Logical_Switch_Port')
+      .find('external_ids:subnetes-owner', `IP/${ipKeyOfPort(port)}`);
+    const row = [...owned].find(({ name, external_ids: ids }) => name === port && readStamp(ids, installation));
+    const requested: unknown = row?.options instanceof Map && row.options.get('requested-chassis');
+    return typeof requested === 'string' ? requested.split(',') : undefined;
+  }
+
+  #holders(port: string): readonly string[] {
+    const { southbound } = this.#options;
+    const [binding] = southbound.table('Port_Binding').find('logical_port', port);
+    return [...new Set([binding?.chassis, binding?.additional_chassis].flatMap(uuidsIn))]
+      .map((uuid) => southbound.table('Chassis').get(uuid)?.name)
+      .filter((name) => typeof name === 'string');
+  }
+}
+
+const uuidsIn = (value: Row[string] | undefined): readonly string[] =>
+  (value instanceof Set ? [...value] : [value]).filter((uuid) => typeof uuid === 'string');

@@ -1,0 +1,45 @@
+/** Reads what Open vSwitch and nftables have counted at their limits. */
+
+export interface DatapathCounters {
+  /** `system` or `netdev`. */
+  readonly datapath: string;
+  readonly missed: number;
+  readonly lost: number;
+  readonly flows: number;
+}
+
+/** Parses the answer to `dpctl/show`. */
+export const datapathCounters = (text: string): readonly DatapathCounters[] =>
+  [...text.matchAll(/^(\w+)@\S+:\s+lookups: hit:\d+ missed:(\d+) lost:(\d+)\s+flows: (\d+)/gm)].map(
+    ([, datapath = '', missed, lost, flows]) => ({
+      datapath,
+      missed: Number(missed),
+      lost: Number(lost),
+      flows: Number(flows),
+    }),
+  );
+
+export interface ZoneUse {
+  readonly limit: number;
+  readonly count: number;
+}
+
+/** Parses the answer to `dpctl/ct-get-limits`, which lists only the zones that have a limit. */
+export const limitedZones = (text: string): ReadonlyMap<number, ZoneUse> =>
+  new Map(
+    [...text.matchAll(/zone=(\d+),limit=(\d+)(?:,count=(\d+))?/g)].map(([, zone, limit, count = 0]) => [
+      Number(zone),
+      { limit: Number(limit), count: Number(count) },
+    ]),
+  );
+
+/** The packets that the connection limit of each chain has dropped, from `nft list table`. */
+export function connectionLimitDrops(text: string): ReadonlyMap<string, number> {
+  const drops = new Map<string, number>();
+  let chain = '';
+  for (const [, name, packets] of text.matchAll(/^\s*chain (\S+) \{|ct count over \d+ +\} counter packets (\d+)/gm)) {
+    if (name === undefined) drops.set(chain, Number(packets));
+    else chain = name;
+  }
+  return drops;
+}

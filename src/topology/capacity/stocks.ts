@@ -1,0 +1,85 @@
+/** How much there is of everything that can run out, and how much of it is free. Numbers above 2^53 are rounded. */
+import type { SubnetUsage } from '../../model/addressing/usage.ts';
+import type { Inputs, UsageFacts } from '../../model/facts.ts';
+import { bothFamilies } from '../../net/address.ts';
+import { type Cidr, outermost, overlaps, parseCidr } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { freeBlocks, supplyOf } from '../self-service/holdings.ts';
+import { poolUsage } from '../services/load-balancer-pools.ts';
+import { linkLimits } from './link-numbers.ts';
+import { vxlanLimits } from './tunnel-keys.ts';
+
+export interface Stock<Label extends string> {
+  readonly labels: Readonly<Record<Label, string>>;
+  readonly size: number;
+  readonly free: number;
+}
+
+/** A family without addresses, as in a Subnet that its pools cover, can't run out. */
+function byFamily<Label extends string>(
+  labels: Readonly<Record<Label, string>>,
+  usage: UsageFacts,
+): readonly Stock<Label | 'family'>[] {
+  return bothFamilies.flatMap((family) => {
+    const { total = '0', available } = usage[family] ?? {};
+    return total === '0' ? [] : { labels: { ...labels, family }, size: Number(total), free: Number(available) };
+  });
+}
+
+/** The counters of a Subnet or pool. The controller has them in its store, and other programs read them from the status. */
+type UsageOf = (name: string) => SubnetUsage | undefined;
+
+export const subnetAddresses = (
+  world: World<Inputs>,
+  usageOf: UsageOf = (name) => world.get('Usage', name),
+): readonly Stock<'subnet' | 'pool' | 'family' | 'vpc' | 'tenant'>[] =>
+  world.all('Subnet').flatMap((subnet) => {
+    const { spec, part } = world.get('Subnet', subnet)!;
+    const usage = usageOf(subnet) ?? {};
+    const labels = { subnet, pool: '', vpc: spec.vpc ?? '', tenant: part?.namespace ?? '' };
+    const pools = usage.pools?.flatMap((pool) => byFamily({ ...labels, pool: pool.name }, pool)) ?? [];
+    return [...byFamily(labels, usage), ...pools];
+  });
+
+/** The LoadBalancerIPPools that have ranges of their own. */
+export const poolAddresses = (
+  world: World<Inputs>,
+  usageOf: UsageOf = (name) => world.derive(poolUsage, name),
+): readonly Stock<'pool' | 'family'>[] =>
+  world
+    .all('LoadBalancerIPPool')
+    .filter((pool) => world.get('LoadBalancerIPPool', pool)!.spec.subnet === undefined)
+    .flatMap((pool) => byFamily({ pool }, usageOf(pool) ?? {}));
+
+/** Counts ranges of a class's default length, so smaller gaps are not free. */
+export const classSupplies = (world: World<Inputs>): readonly Stock<'class' | 'family'>[] =>
+  world.all('VpcClass').flatMap((name) => {
+    const { spec } = world.get('VpcClass', name)!;
+    const lengths = new Map(spec.ranges.map(({ cidr, prefixLength }) => [parseCidr(cidr)!.family, prefixLength]));
+    return [...lengths].map(([family, length]) => {
+      const count = (blocks: readonly Cidr[]): number =>
+        blocks.reduce((sum, { prefix }) => sum + Math.floor(2 ** (length - prefix)), 0);
+      const supplies = outermost(supplyOf(spec)).filter((supply) => supply.family === family);
+      const free = supplies.flatMap((supply) =>
+        world
+          .derive(freeBlocks, '')
+          .filter((block) => overlaps(block, supply))
+          .map((block) => (block.prefix > supply.prefix ? block : supply)),
+      );
+      return { labels: { class: name, family }, size: count(supplies), free: count(free) };
+    });
+  });
+
+export function hardLimits(world: World<Inputs>): readonly Stock<'limit'>[] {
+  const [links, vxlan] = [linkLimits(world), vxlanLimits(world)];
+  return [
+    { name: 'link_numbers', use: links.numbers },
+    { name: 'service_link_nodes', use: links.nodes },
+    { name: 'vxlan_datapaths', use: vxlan?.datapaths },
+    { name: 'vxlan_nodes', use: vxlan?.nodes },
+  ].flatMap(({ name, use }) => {
+    if (!use) return [];
+    const [used, size] = use;
+    return { labels: { limit: name }, size, free: Math.max(0, size - used) };
+  });
+}
