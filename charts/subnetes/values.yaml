@@ -185,9 +185,11 @@ logLevel: ""
 # The default is 127.0.0.1. Write 0.0.0.0 or "::" so that Prometheus can connect.
 # podMonitor and prometheusRule create the scrape configuration and the alerts for Prometheus Operator.
 # If your Prometheus selects these objects by label, set labels, for example to {release: kube-prometheus-stack}.
+# runbookUrl is the address of your copy of operator/monitoring/README.md. Without it, alerts link to their rules in Prometheus.
 metrics:
   address: ""
   labels: {}
+  runbookUrl: ""
   podMonitor:
     enabled: false
   prometheusRule:

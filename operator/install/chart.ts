@@ -9,6 +9,7 @@ import packageFile from '../../package.json' with { type: 'json' };
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
 import type { KindSchema } from '../../src/generate/json-schema.ts';
 import { testedKubernetes } from '../../src/kube/releases.ts';
+import { runbookLink, runbookUrlRule } from '../monitoring/alerts.ts';
 import { podMonitor, prometheusRule } from '../monitoring/prometheus-operator.ts';
 import { selectorAdvice, selectorPattern } from '../ovn/databases/selector.ts';
 import { defaultResources, ovnNotes, ovnPlaceholders, ovnVariables, withOvnVariables } from './chart-ovn.ts';
@@ -139,7 +140,7 @@ export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, 
     ],
     ['templates/ovn.yaml', ovn()],
     ['templates/network.yaml', network()],
-    ['templates/monitoring.yaml', monitoring()],
+    ['templates/monitoring.yaml', rightRunbookUrl + withRunbookUrl(monitoring())],
     ['templates/NOTES.txt', notes],
   ]);
 }
@@ -315,10 +316,25 @@ ${toTemplate(configJob(mark('text', 'config'), mark('text', 'revision'), marked)
 
 const monitoringLabels = '{{- with .Values.metrics.labels }}\n{{- toYaml . | nindent 4 }}\n{{- end }}\n';
 
+const rightRunbookUrl = `{{- with .Values.metrics.runbookUrl }}
+{{- if not (regexMatch "${runbookUrlRule.pattern}" .) }}
+{{- fail "metrics.runbookUrl ${runbookUrlRule.message}" }}
+{{- end }}
+{{- end }}
+`;
+
+/** Lets the value `metrics.runbookUrl` replace the link of each alert. */
+const withRunbookUrl = (template: string): string =>
+  template.replace(
+    /(?<=runbook_url: ).*=(\w+)["']$/gm,
+    (usual, name: string) =>
+      `{{ with .Values.metrics.runbookUrl }}{{ printf "${runbookLink(name, '%s')}" . | quote }}{{ else }}${usual}{{ end }}`,
+  );
+
 const monitoring = (): string =>
   [
     { value: 'podMonitor', manifest: podMonitor },
-    { value: 'prometheusRule', manifest: prometheusRule },
+    { value: 'prometheusRule', manifest: prometheusRule() },
   ]
     .map(
       ({ value, manifest }) =>
@@ -447,8 +463,16 @@ Examples of the other values:
     section('The Job that creates the NetworkConfig.', { jobs: { resources: { requests: otherRequests.jobs } } }),
     section('The log level: error, warn, info or debug. The default is info.', { logLevel: '' }),
     section(
-      'The controller and the agents serve /metrics at this address of their node, without encryption or authentication.\nThe default is 127.0.0.1. Write 0.0.0.0 or "::" so that Prometheus can connect.\npodMonitor and prometheusRule create the scrape configuration and the alerts for Prometheus Operator.\nIf your Prometheus selects these objects by label, set labels, for example to {release: kube-prometheus-stack}.',
-      { metrics: { address: '', labels: {}, podMonitor: { enabled: false }, prometheusRule: { enabled: false } } },
+      'The controller and the agents serve /metrics at this address of their node, without encryption or authentication.\nThe default is 127.0.0.1. Write 0.0.0.0 or "::" so that Prometheus can connect.\npodMonitor and prometheusRule create the scrape configuration and the alerts for Prometheus Operator.\nIf your Prometheus selects these objects by label, set labels, for example to {release: kube-prometheus-stack}.\nrunbookUrl is the address of your copy of operator/monitoring/README.md. Without it, alerts link to their rules in Prometheus.',
+      {
+        metrics: {
+          address: '',
+          labels: {},
+          runbookUrl: '',
+          podMonitor: { enabled: false },
+          prometheusRule: { enabled: false },
+        },
+      },
     ),
     section(
       'Whether the chart installs the CRDs. helm uninstall keeps the CRDs, so your Vpcs, Subnets and other objects are not deleted.',

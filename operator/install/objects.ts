@@ -48,7 +48,7 @@ export function installation(schemas: readonly KindSchema[], settings: InstallSe
     ...programs(settings),
     speaker(settings),
     ...(metrics?.podMonitor?.enabled === true ? [selectable(podMonitor)] : []),
-    ...(metrics?.prometheusRule?.enabled === true ? [selectable(prometheusRule)] : []),
+    ...(metrics?.prometheusRule?.enabled === true ? [selectable(prometheusRule(metrics.runbookUrl))] : []),
     ...(networkConfig === undefined
       ? []
       : [

@@ -130,6 +130,8 @@ export interface InstallSettings {
     readonly address?: string;
     /** Labels of the two objects for Prometheus Operator, by which a Prometheus selects them. */
     readonly labels?: Readonly<Record<string, string>>;
+    /** Address of a copy of the runbook, to which the alerts link. Default: each alert links to its rule in Prometheus. */
+    readonly runbookUrl?: string;
     /** For Prometheus Operator: an object that lets it find the pods. */
     readonly podMonitor?: { readonly enabled?: boolean };
     /** For Prometheus Operator: the alerts. */

@@ -104,7 +104,13 @@ export const valuesShape: Shape = object<ValuesFile>({
   }),
   jobs: object<Part<'jobs'>>({ resources: kubernetesShapes.ResourceRequirements }),
   logLevel: oneOf('error', 'warn', 'info', 'debug'),
-  metrics: object<Part<'metrics'>>({ address: text, labels, podMonitor: switched, prometheusRule: switched }),
+  metrics: object<Part<'metrics'>>({
+    address: text,
+    labels,
+    runbookUrl: text,
+    podMonitor: switched,
+    prometheusRule: switched,
+  }),
   crds: switched,
 });
 

@@ -1,272 +1,68 @@
-/** The alerts on the programs' metrics, each with its entry of the runbook: what it means, and what to do. */
+/** All alerts, as rules for Prometheus and as a runbook. */
 import { stringify } from 'yaml';
+import type { Alert } from './alerts/alert.ts';
+import { capacityAlerts } from './alerts/capacity.ts';
+import { networkAlerts } from './alerts/networks.ts';
+import { programAlerts } from './alerts/programs.ts';
 
-/** An alert. Texts are for the person who is woken by it. */
-export interface Alert {
-  readonly name: string;
-  readonly severity: 'critical' | 'warning';
-  /** PromQL; the alert fires while this returns something. */
-  readonly query: string;
-  /** For how long it must hold. */
-  readonly for: string;
-  /** One sentence; `$labels` as in Prometheus. */
-  readonly summary: string;
-  /** What users notice. */
-  readonly effect: string;
-  /** What to do, step by step. */
-  readonly steps: readonly string[];
-}
+export const alerts: readonly Alert[] = [...programAlerts, ...capacityAlerts, ...networkAlerts];
 
-export const alerts: readonly Alert[] = [
-  {
-    name: 'SubnetesNoLeader',
-    severity: 'critical',
-    query: 'absent(subnetes_leader{program="controller"} == 1)',
-    for: '2m',
-    summary: 'No replica of the Subnetes controller is the leader',
-    effect:
-      'Running pods keep their network. New pods wait for an address, and changes of networks, policies and Services have no effect.',
-    steps: [
-      '`subnetes status` says whether controllers run and whether the OVN databases answer.',
-      '`kubectl -n subnetes-system logs deployment/controller` names what the controllers wait for: the API server, the northbound database, or its certificates.',
-    ],
-  },
-  {
-    name: 'SubnetesProgramDown',
-    severity: 'warning',
-    query: 'up{namespace="subnetes-system"} == 0',
-    for: '5m',
-    summary: '{{ $labels.pod }} does not answer',
-    effect:
-      "If an agent is down, its pods stay connected, and new pods on the node wait. The node's Gateways and its tunnels to other clusters move to other nodes, and BGP routers prefer other nodes. A controller that is down has no effect, as long as another controller leads.",
-    steps: [
-      '`kubectl -n subnetes-system get pods -o wide` shows whether the pod runs and where.',
-      '`kubectl -n subnetes-system logs POD --previous` shows why it ended.',
-      'If the pod runs, check for a firewall between Prometheus and port 9460 or 9461 of the node.',
-    ],
-  },
-  {
-    name: 'SubnetesBGPSessionDown',
-    severity: 'warning',
-    query: 'subnetes_bgp_session_up == 0',
-    for: '5m',
-    summary: 'The BGP session of {{ $labels.pod }} with {{ $labels.router }} is down',
-    effect:
-      'This router sends nothing to the node. Services with externalTrafficPolicy Local get no external traffic at their endpoints on this node, unless the node has a session with another router.',
-    steps: [
-      '`kubectl get vbgp -o wide` names node, router and cause.',
-      '`kubectl -n subnetes-system logs POD` of the pod of DaemonSet `bgp` on that node shows why the session ended.',
-    ],
-  },
-  {
-    name: 'SubnetesDatabaseRefuses',
-    severity: 'warning',
-    query: 'increase(subnetes_line_failures_total{program="controller"}[10m]) > 0',
-    for: '10m',
-    summary: 'Objects can not be programmed in OVN',
-    effect: 'The objects concerned keep their last working state; all others are not affected.',
-    steps: [
-      '`subnetes status` lists the objects that are not Ready, with the reason.',
-      'The controller logs each refusal with the object ("refused by the database").',
-    ],
-  },
-  {
-    name: 'SubnetesOvnHasKnownFaults',
-    severity: 'warning',
-    query: 'count by (version) (subnetes_ovn_known_fault) > 0',
-    for: '30m',
-    summary: 'OVN {{ $labels.version }} has known faults',
-    effect: 'The network works, but these faults weaken the isolation of tenants. SECURITY.md lists them.',
-    steps: [
-      '`subnetes status` names the faults and the fix. With the bundled OVN 25.03, set the Helm value `ovn.version` to "26.03".',
-      'Subnetes cannot see the patches of an OVN that you run yourself. If your build has all of them, silence the alert for this version.',
-    ],
-  },
-  {
-    name: 'SubnetesNorthdResultsDiffered',
-    severity: 'warning',
-    query: 'sum(increase(subnetes_northd_checks_total{result="different"}[6h])) > 0',
-    for: '1m',
-    summary: 'ovn-northd had computed wrong flows',
-    effect:
-      "Until the controller's check repaired the flows, packets may have been dropped, or have reached the wrong network. The fault can return with the next change. The alert ends six hours after the last repair.",
-    steps: [
-      '`kubectl -n subnetes-system logs -l app.kubernetes.io/component=controller --tail=-1` names the flows, switches and routers ("has repaired southbound rows").',
-      '`subnetes status` says whether this OVN has known faults. If so, upgrade or patch it.',
-      "Otherwise, make sure that no script changes the southbound database, and report the fault with that log line and OVN's version.",
-    ],
-  },
-  {
-    name: 'SubnetesRowsContested',
-    severity: 'warning',
-    query: 'sum by (program) (increase(subnetes_line_heals_total[30m])) > 10',
-    for: '10m',
-    summary: 'Another client keeps changing what the {{ $labels.program }} wrote to its database',
-    effect:
-      'After each change by the other client, packets may be dropped until Subnetes has restored its configuration.',
-    steps: [
-      'The log of the controller or agent names the changed table and row ("put back what …"). The affected objects report `Contested`.',
-      'Find the other client: a second network operator on the same databases, a script with `ovn-nbctl` or `ovs-vsctl`. Stop it, or let it use rows of its own.',
-    ],
-  },
-  {
-    name: 'SubnetesPodsWaitForNetwork',
-    severity: 'warning',
-    query: 'histogram_quantile(0.99, sum by (le, part) (rate(subnetes_cni_add_seconds_bucket[10m]))) > 10',
-    for: '10m',
-    summary: 'Pods wait more than 10 s for their network: {{ $labels.part }}',
-    effect: 'Pods stay in ContainerCreating for longer.',
-    steps: [
-      "The label `part` names the slow step. The steps are allocating the address (controller and API server), creating the link (the node's kernel), adding the port (Open vSwitch), and installing the flows (ovn-northd and ovn-controller).",
-      'If installing the flows is slow, check the load of ovn-northd and of the southbound database. If allocating the address is slow, see the alert SubnetesApiErrors.',
-    ],
-  },
-  {
-    name: 'SubnetesApiErrors',
-    severity: 'warning',
-    query:
-      'sum by (program) (rate(subnetes_api_requests_total{status=~"0|5.."}[10m])) / sum by (program) (rate(subnetes_api_requests_total[10m])) > 0.1',
-    for: '10m',
-    summary: 'More than a tenth of the requests of the {{ $labels.program }} to the API server fail',
-    effect:
-      'Everything that needs the API server is slow: new pods, changes of networks. Running pods keep their network.',
-    steps: [
-      '`kubectl get --raw /readyz?verbose` says whether the API server is healthy.',
-      "If the metric's label status is 0, the API server did not answer at all. Check that nodes reach the address in ConfigMap `subnetes-system/api-server`.",
-    ],
-  },
-  {
-    name: 'SubnetesWatchBroken',
-    severity: 'critical',
-    query: 'count by (program, resource) (subnetes_watch_broken_seconds > 60)',
-    for: '2m',
-    summary: 'The {{ $labels.program }} cannot watch {{ $labels.resource }}',
-    effect:
-      'Running pods keep their network. Changes of these objects take effect late or not at all, and new pods may wait for their network.',
-    steps: [
-      '`subnetes status` names the program and the cause, and the program logs each failed attempt.',
-      'If the API server refuses the watch, apply the installation again, which restores its RBAC rules and CRDs.',
-      'If the answers are unreadable, check the proxies in front of the API server, and whether `subnetes status` warns about the version of Kubernetes.',
-    ],
-  },
-  {
-    name: 'SubnetesTunnelsBroken',
-    severity: 'critical',
-    query: 'subnetes_tunnel_peers{loses!="nothing"} > 0',
-    for: '2m',
-    summary: 'Tunnels from {{ $labels.instance }} to other nodes lose {{ $labels.loses }} packets',
-    effect:
-      'If all packets get lost, pods on these nodes cannot reach each other. If large ones do, connections open and then hang.',
-    steps: [
-      '`kubectl get vnode` shows `TunnelsBroken` at the node that is cut off, and `SomeTunnelsBroken` at nodes that fail to reach only some other nodes. The message names them.',
-      'If all packets are lost, open the UDP port that the message names between these nodes, also in security groups of a cloud.',
-      'If only large packets are lost, raise the MTU of the switches and routers between them, or lower `spec.mtu` of the NetworkConfig.',
-    ],
-  },
-  {
-    name: 'SubnetesEncryptionIncomplete',
-    severity: 'critical',
-    query: 'subnetes_encryption_enforced == 0 or subnetes_encryption_pairs_encrypted < subnetes_encryption_pairs',
-    for: '10m',
-    summary: 'Not all pairs of nodes are encrypted',
-    effect:
-      'Before encryption is enforced, these pairs of nodes exchange unencrypted traffic. Afterwards their pods cannot reach each other.',
-    steps: [
-      '`subnetes status` names some of the unencrypted pairs of nodes, and the likely cause.',
-      'Check that UDP 51880 and 51881 are open between these nodes, and that their agents run.',
-    ],
-  },
-  {
-    name: 'SubnetesKeysNotReplaced',
-    severity: 'warning',
-    query: 'subnetes_encryption_key_age_seconds > 32 * 86400',
-    for: '1h',
-    summary: 'The keys of encryption were not replaced after 30 days',
-    effect: 'Traffic stays encrypted with the old keys.',
-    steps: [
-      '`kubectl get vconf -o wide` names the nodes that hold up the key rotation, or two nodes that have no WireGuard handshake. It also names the UDP port of the new keys.',
-      'Open that port between all nodes, and check that the agents of these nodes run.',
-    ],
-  },
-  {
-    name: 'SubnetesDatabaseMemberLost',
-    severity: 'warning',
-    query: 'max by (database) (subnetes_database_members < subnetes_database_members_wanted)',
-    for: '5m',
-    summary: 'The {{ $labels.database }} database of the bundled OVN lacks a member',
-    effect:
-      "There is no effect while two of the database's three replicas (members) are left. Without a majority, new pods get no network until the database is back or rebuilt.",
-    steps: [
-      '`subnetes status` names the members, and what `ovn-keeper` is waiting for.',
-      'Start the lost node. If it is off for good, delete its Node, and make sure that another node matches `ovn.databaseSelector`.',
-    ],
-  },
-  {
-    name: 'SubnetesOvnDeploymentDown',
-    severity: 'warning',
-    query: 'max by (deployment) (subnetes_ovn_deployment_ready) == 0',
-    for: '15m',
-    summary: '{{ $labels.deployment }} has no ready pod',
-    effect:
-      'Without ovn-keeper, lost members of the databases are neither reported nor replaced. Without ovn-certificates, new nodes get no network, and the certificates of existing nodes begin to expire in 30 days.',
-    steps: [
-      '`kubectl -n subnetes-system describe pod -l app.kubernetes.io/component=NAME` shows why it does not run.',
-      'If it is Pending, uncordon a database node, or add the taints of these nodes to the value `ovn.tolerations`.',
-    ],
-  },
-  {
-    name: 'SubnetesCertificateEndsSoon',
-    severity: 'critical',
-    query: 'min by (certificate) (subnetes_certificate_expiration_timestamp_seconds) - time() < 21 * 86400',
-    for: '1h',
-    summary: 'The {{ $labels.certificate }} certificate for the OVN databases ends within 21 days',
-    effect: 'After the certificate expires, no new connection to a database succeeds, so new pods get no network.',
-    steps: [
-      'The bundled OVN renews certificates 30 days before they expire. See the log of `ovn-certificates`, and the clock of its node.',
-      'With your own OVN, renew the Secret that `spec.database.tlsSecret` of the NetworkConfig names.',
-    ],
-  },
-  {
-    name: 'SubnetesNeighbourTableFull',
-    severity: 'critical',
-    query: 'increase(subnetes_neighbour_table_overflows_total[10m]) > 0',
-    for: '1m',
-    summary: 'The {{ $labels.family }} neighbour table of {{ $labels.instance }} overflows',
-    effect: "The node and all its pods can't send packets to neighbours whose MAC address is not in the table yet.",
-    steps: [
-      'Compare `subnetes_neighbour_entries` with `subnetes_neighbour_entries_limit`.',
-      'Raise the sysctls `net.ipv4.neigh.default.gc_thresh2` and `gc_thresh3`, or those of `ipv6`. For a node that is a container, do so on its host.',
-    ],
-  },
-];
+const numbered = (steps: readonly string[]): string => steps.map((step, index) => `${index + 1}. ${step}`).join('\n');
+
+/**
+ * The link to an alert's entry of the runbook. Without a published runbook, it leads to the rule in the Prometheus that sent the alert, whose
+ * annotations have the whole entry.
+ */
+export const runbookLink = (name: string, runbookUrl?: string): string =>
+  runbookUrl ? `${runbookUrl}#${name.toLowerCase()}` : `{{ $externalURL }}/alerts?search=${name}`;
+
+/** What `subnetes install` and the chart ask of the runbook's address. */
+export const runbookUrlRule = {
+  pattern: '^https?://[^ #{}]+$',
+  message:
+    'is not the address of a page: begin it with https:// or http://, and leave out spaces, braces and the part from # on',
+} as const;
 
 /** Rule groups as Prometheus reads them, from a file or from a PrometheusRule. */
-export const ruleGroups = [
+export const ruleGroups = (runbookUrl?: string) => [
   {
     name: 'subnetes',
-    rules: alerts.map(({ name, severity, query, for: holds, summary, effect }) => ({
+    rules: alerts.map(({ name, severity, query, for: holds, summary, cause, effect, steps }) => ({
       alert: name,
       expr: query,
       for: holds,
       labels: { severity },
-      annotations: { summary, description: effect, runbook: `operator/monitoring/README.md#${name.toLowerCase()}` },
+      annotations: {
+        summary,
+        description: effect,
+        cause,
+        steps: numbered(steps),
+        runbook: runbookLink(name, 'operator/monitoring/README.md'),
+        runbook_url: runbookLink(name, runbookUrl),
+      },
     })),
   },
 ];
 
 /** The rules as a file for `rule_files` of Prometheus. */
-export const rulesFile = (): string => stringify({ groups: ruleGroups }, { lineWidth: 0 });
+export const rulesFile = (): string => stringify({ groups: ruleGroups() }, { lineWidth: 0 });
+
+/** A summary without its optional parts, and with the names of its variables. */
+const withoutTemplates = (summary: string): string =>
+  summary.replace(/\{\{ with .*?\{\{ end \}\}/g, '').replace(/\{\{ \$(?:labels\.)?(\w+) \}\}/g, '`$1`');
 
 /** The runbook. */
 export function runbook(): string {
   const entries = alerts.map(
-    ({ name, severity, for: holds, summary, effect, steps, query }) => `## ${name}
+    ({ name, severity, for: holds, summary, cause, effect, steps, query }) => `## ${name}
 
-${summary.replace(/\{\{ \$labels\.(\w+) \}\}/g, '`$1`')} (${severity}, after ${holds}).
+${withoutTemplates(summary)} (${severity}, ${holds === '0m' ? 'at once' : `after ${holds}`}).
+
+**Cause**: ${cause}
 
 **Effect**: ${effect}
 
-${steps.map((step, index) => `${index + 1}. ${step}`).join('\n')}
+${numbered(steps)}
 
 \`\`\`promql
 ${query}
@@ -275,9 +71,7 @@ ${query}
   );
   return `# Alerts and what to do
 
-By default, the controller and the agents serve their metrics only on loopback. \`subnetes install --metrics-address 0.0.0.0\` (or \`"::"\`) lets Prometheus reach them on ports 9460 (controllers) and 9461 (agents) of the nodes, without encryption or login: permit only
-Prometheus there. The pods then carry the annotations \`prometheus.io/scrape\` and \`prometheus.io/port\`; with Prometheus Operator add \`--prometheus-operator\`, which creates a PodMonitor and a PrometheusRule.
-Without Prometheus Operator, load [alerts.yaml](alerts.yaml) with \`rule_files\`. [dashboard.json](dashboard.json) is a dashboard for Grafana.
+[Monitoring](../../docs/operate/monitoring.md) says how to load [these alerts](alerts.yaml) and [the dashboard](dashboard.json).
 
 ${entries.join('\n')}`;
 }

@@ -1,100 +1,82 @@
-/** The Grafana dashboard: a panel is a title, a unit and its queries; places and ids follow from the order. */
+/** The Grafana dashboard: rows of panels in two columns. */
+import { reserve } from '../../src/model/capacity.ts';
+import { capacityPanels, healthPanels, type Panel, programPanels, tenantPanels } from './panels.ts';
 
-/** A graph with one line per series of its queries. */
-export interface Panel {
-  readonly title: string;
-  /** What the reader learns from it. */
-  readonly description: string;
-  /** Grafana's name of the unit. */
-  readonly unit: string;
-  readonly queries: readonly { readonly query: string; readonly legend: string }[];
-}
+/** In the order of their ids, which links to a panel contain. */
+export const panels: readonly Panel[] = [...programPanels, ...tenantPanels, ...capacityPanels, ...healthPanels];
 
-const quantile = (q: number, metric: string, by: string): string =>
-  `histogram_quantile(${q}, sum by (le, ${by}) (rate(${metric}_bucket[$__rate_interval])))`;
+const rows = {
+  'Largest tenants': tenantPanels,
+  'What fills up': capacityPanels,
+  Health: healthPanels,
+  'Controller and agents': programPanels,
+};
 
-export const panels: readonly Panel[] = [
-  {
-    title: 'Leading controllers',
-    description: 'Must be 1. At 0 new pods wait and changes have no effect.',
-    unit: 'short',
-    queries: [{ query: 'sum(subnetes_leader{program="controller"})', legend: 'leaders' }],
-  },
-  {
-    title: 'Pod interfaces by node',
-    description: 'Interfaces that the agents have attached.',
-    unit: 'short',
-    queries: [{ query: 'subnetes_agent_sandboxes', legend: '{{instance}}' }],
-  },
-  {
-    title: 'Time until a pod has its network (99 %)',
-    description: 'By part: the address, the link, the port in Open vSwitch, the flows of OVN.',
-    unit: 's',
-    queries: [{ query: quantile(0.99, 'subnetes_cni_add_seconds', 'part'), legend: '{{part}}' }],
-  },
-  {
-    title: 'Packets that policies drop',
-    description: 'The ten policies that drop most. "subnetes flows --verdict dropped" shows the connections.',
-    unit: 'pps',
-    queries: [
-      {
-        query: 'topk(10, sum by (pod_namespace, policy) (rate(subnetes_policy_dropped_packets_total[5m])))',
-        legend: '{{pod_namespace}} {{policy}}',
-      },
-    ],
-  },
-  {
-    title: 'Time of a commit to the database (99 %)',
-    description: 'Controller: the northbound database; agent: Open vSwitch on the node.',
-    unit: 's',
-    queries: [{ query: quantile(0.99, 'subnetes_line_commit_seconds', 'program'), legend: '{{program}}' }],
-  },
-  {
-    title: 'Changes of rows',
-    description: 'What the programs write to their databases.',
-    unit: 'ops',
-    queries: [
-      { query: 'sum by (program) (rate(subnetes_line_changes_total[$__rate_interval]))', legend: '{{program}}' },
-    ],
-  },
-  {
-    title: 'Refusals and repairs',
-    description: 'Objects that the database refused, and rows that another client changed and Subnetes wrote again.',
-    unit: 'short',
-    queries: [
-      { query: 'sum(increase(subnetes_line_failures_total[$__rate_interval]))', legend: 'refused' },
-      {
-        query: 'sum by (program) (increase(subnetes_line_heals_total[$__rate_interval]))',
-        legend: 'repaired by {{program}}',
-      },
-    ],
-  },
-  {
-    title: 'Requests to the API server',
-    description: 'By program and HTTP status; 0 means that no answer came.',
-    unit: 'reqps',
-    queries: [
-      {
-        query: 'sum by (program, status) (rate(subnetes_api_requests_total[$__rate_interval]))',
-        legend: '{{program}} {{status}}',
-      },
-    ],
-  },
-  {
-    title: 'Memory',
-    description: 'Resident memory of each program.',
-    unit: 'bytes',
-    queries: [
-      { query: 'process_resident_memory_bytes{program=~"controller|agent"}', legend: '{{program}} {{instance}}' },
-    ],
-  },
-];
+const [WIDTH, HEIGHT] = [12, 8];
+const FIRST_ROW_ID = 1000;
 
 const datasource = { type: 'prometheus', uid: '$' + '{datasource}' };
 
+const barOptions = {
+  orientation: 'horizontal',
+  displayMode: 'basic',
+  reduceOptions: { calcs: ['lastNotNull'], values: false },
+};
+
+function fieldDefaults({ unit, asBars }: Panel): object {
+  const isShare = unit === 'percentunit';
+  const steps = [
+    { color: 'green', value: null },
+    ...(isShare ? [{ color: 'red', value: 1 - reserve.percent / 100 }] : []),
+  ];
+  return {
+    unit,
+    min: 0,
+    ...(isShare && { max: 1 }),
+    ...(asBars && { color: { mode: 'thresholds' }, thresholds: { mode: 'absolute', steps } }),
+  };
+}
+
+function panelAt(panel: Panel, x: number, y: number): object {
+  const { title, description, asBars, queries } = panel;
+  return {
+    id: panels.indexOf(panel) + 1,
+    type: asBars ? 'bargauge' : 'timeseries',
+    title,
+    description,
+    datasource,
+    gridPos: { x, y, w: WIDTH, h: HEIGHT },
+    fieldConfig: { defaults: fieldDefaults(panel), overrides: [] },
+    ...(asBars && { options: barOptions }),
+    targets: queries.map(({ query, legend }, index) => ({
+      refId: String.fromCharCode(65 + index),
+      datasource,
+      expr: query,
+      legendFormat: legend,
+      ...(asBars && { instant: true, range: false }),
+    })),
+  };
+}
+
+function* layout(): Iterable<object> {
+  let y = 0;
+  for (const [row, [title, members]] of Object.entries(rows).entries()) {
+    yield {
+      id: FIRST_ROW_ID + row,
+      type: 'row',
+      title,
+      collapsed: false,
+      panels: [],
+      gridPos: { x: 0, y, w: 2 * WIDTH, h: 1 },
+    };
+    for (const [index, panel] of members.entries())
+      yield panelAt(panel, (index % 2) * WIDTH, y + 1 + Math.floor(index / 2) * HEIGHT);
+    y += 1 + Math.ceil(members.length / 2) * HEIGHT;
+  }
+}
+
 /** The dashboard as Grafana imports it. */
 export function dashboard(): string {
-  const [width, height] = [12, 8];
   const content = {
     title: 'Subnetes',
     uid: 'subnetes',
@@ -103,21 +85,7 @@ export function dashboard(): string {
     refresh: '30s',
     time: { from: 'now-3h', to: 'now' },
     templating: { list: [{ name: 'datasource', label: 'Data source', type: 'datasource', query: 'prometheus' }] },
-    panels: panels.map(({ title, description, unit, queries }, index) => ({
-      id: index + 1,
-      type: 'timeseries',
-      title,
-      description,
-      datasource,
-      gridPos: { x: (index % 2) * width, y: Math.floor(index / 2) * height, w: width, h: height },
-      fieldConfig: { defaults: { unit, min: 0 }, overrides: [] },
-      targets: queries.map(({ query, legend }, target) => ({
-        refId: String.fromCharCode(65 + target),
-        datasource,
-        expr: query,
-        legendFormat: legend,
-      })),
-    })),
+    panels: [...layout()],
   };
   return `${JSON.stringify(content, undefined, 2)}\n`;
 }

@@ -23,9 +23,9 @@ export const podMonitor: Manifest = {
 };
 
 /** The alerts for Prometheus Operator. */
-export const prometheusRule: Manifest = {
+export const prometheusRule = (runbookUrl?: string): Manifest => ({
   apiVersion,
   kind: 'PrometheusRule',
   metadata,
-  spec: { groups: ruleGroups },
-};
+  spec: { groups: ruleGroups(runbookUrl) },
+});

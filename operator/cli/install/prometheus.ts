@@ -14,7 +14,7 @@ const prometheuses = v1Type('monitoring.coreos.com', 'prometheuses', 'Prometheus
 /** Our objects, each with its value and the prefix of its two selectors in a Prometheus. */
 const parts = [
   { manifest: podMonitor, value: 'podMonitor', prefix: 'podMonitor' },
-  { manifest: prometheusRule, value: 'prometheusRule', prefix: 'rule' },
+  { manifest: prometheusRule(), value: 'prometheusRule', prefix: 'rule' },
 ] as const;
 
 type Part = (typeof parts)[number];

@@ -17,6 +17,7 @@ import { bundledDatabase } from '../../install/ovn.ts';
 import { programDefaults } from '../../install/programs.ts';
 import { type InstallSettings, isBundled, type LeaseSetting, leaseSettings } from '../../install/settings.ts';
 import { type ValuesFile, valuesShape } from '../../install/values-schema.ts';
+import { runbookUrlRule } from '../../monitoring/alerts.ts';
 import { selectorAdvice, selectorPattern } from '../../ovn/databases/selector.ts';
 import { UsageError } from '../errors.ts';
 
@@ -104,6 +105,8 @@ function refuseWrongValues({ cni, metrics }: InstallSettings, nameOf: (field: st
     if (folder !== undefined && !String(folder).startsWith('/'))
       throw new UsageError(`${nameOf(`cni.${field}`)} ${folder} is no absolute path: begin it with /`);
   }
+  if (metrics?.runbookUrl && !new RegExp(runbookUrlRule.pattern).test(metrics.runbookUrl))
+    throw new UsageError(`${nameOf('metrics.runbookUrl')} ${runbookUrlRule.message}`);
   // A colon makes the programs read it as an IPv6 address.
   if (metrics?.address !== undefined && String(metrics.address).includes(':') && isIP(metrics.address) === 0)
     throw new UsageError(

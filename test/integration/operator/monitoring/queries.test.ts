@@ -1,16 +1,8 @@
 // Alerts and dashboard against a real Prometheus that reads the metrics of the programs: a query that names no metric is never noticed
 // otherwise, because it returns nothing, as a well system does.
 import assert from 'node:assert/strict';
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { Gauge } from 'prom-client';
-import { stringify } from 'yaml';
 import { bgpMetrics } from '../../../../operator/agent/bgp/metrics.ts';
 import { dropMetrics } from '../../../../operator/agent/flows/metrics.ts';
 import { probeMetrics } from '../../../../operator/agent/join-network/tunnel-metrics.ts';
@@ -18,49 +10,42 @@ import { lineMetrics as agentLine } from '../../../../operator/agent/line-metric
 import { addMetrics } from '../../../../operator/agent/pods/metrics.ts';
 import { lineMetrics as controllerLine } from '../../../../operator/controller/line-metrics.ts';
 import { alerts } from '../../../../operator/monitoring/alerts.ts';
+import { classCapacity, hardLimitCapacity, nodeTables, poolCapacity, subnetCapacity } from '../../../../operator/monitoring/capacities.ts';
 import { panels } from '../../../../operator/monitoring/dashboard.ts';
-import { createMetrics, HealthServer, watchMetrics } from '../../../../operator/process/index.ts';
+import { createMetrics, watchMetrics } from '../../../../operator/process/index.ts';
 import { run } from '../../../../tools/command.ts';
 import { prometheusPrograms } from '../../../../tools/prometheus.ts';
+import { type Prometheus, rulesPath, startPrometheus } from '../../../support/bed/prometheus.ts';
 import { eventually } from '../../../support/packets/traffic.ts';
 
-const rules = fileURLToPath(new URL('../../../../operator/monitoring/alerts.yaml', import.meta.url));
 const log = { debug() {}, info() {}, warn() {}, error() {} };
 
 describe('alerts and dashboard', function () {
   this.timeout(120_000);
-  let folder: string;
-  let bin: string;
-  let prometheus: ChildProcess | undefined;
-  let address: string;
-  const servers: HealthServer[] = [];
+  let prometheus: Prometheus;
 
   before(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'prometheus-'));
-    bin = await prometheusPrograms();
-    const targets = [await serveController(), await serveAgent()].map((port) => `127.0.0.1:${port}`);
-    const labels = { namespace: 'subnetes-system', pod: 'test' };
-    const config = {
-      global: { scrape_interval: '200ms', scrape_timeout: '200ms', evaluation_interval: '200ms' },
-      rule_files: [rules],
-      scrape_configs: [{ job_name: 'subnetes', static_configs: [{ targets, labels }] }],
-    };
-    await writeFile(join(folder, 'prometheus.yaml'), stringify(config));
-    address = `127.0.0.1:${await freePort()}`;
-    const flags = [`--config.file=${folder}/prometheus.yaml`, `--storage.tsdb.path=${folder}/data`];
-    prometheus = spawn(join(bin, 'prometheus'), [...flags, `--web.listen-address=${address}`], { stdio: 'ignore' });
+    prometheus = await startPrometheus({ controller: serveController(), agent: serveAgent(), tenants: serveTenants }, '200ms');
   });
-  after(async () => {
-    if (prometheus?.exitCode === null) {
-      prometheus.kill();
-      await once(prometheus, 'exit');
-    }
-    await Promise.all(servers.map((server) => server.stop()));
-    await rm(folder, { recursive: true, force: true });
-  });
+  after(() => prometheus?.stop());
+
+  /** Series that need a cluster. alerts.test.ts compares the names with those of the programs. */
+  async function serveTenants(): Promise<string> {
+    const traffic = ['vpc="shop--main",tenant="shop"', 'vpc="own",tenant=""'].flatMap((owner) =>
+      ['ingress', 'egress'].flatMap((direction) =>
+        ['bytes', 'packets'].map((unit) => `vpc_${unit}_total{${owner},direction="${direction}",path="nodes"} ${performance.now()}`),
+      ),
+    );
+    const others = ['namespace_rows', 'gateway_ready', 'gateway_active_node', 'datapath_lost_packets_total', 'vpc_connections_refused_total', 'objects_not_ready{tenant="shop",state="broken"}'];
+    return [
+      ...[...traffic, ...others.map((name) => `${name} 1`)].map((line) => `subnetes_${line}\n`),
+      ...[subnetCapacity, poolCapacity, classCapacity, hardLimitCapacity].map(({ metric }) => `${metric} 100\n${metric}_free 50\n`),
+      ...nodeTables.map(({ metric }) => `${metric} 50\n${metric}_limit 100\n`),
+    ].join('');
+  }
 
   /** The metrics of a controller at work; each number moves, so that rates are there. */
-  async function serveController(): Promise<number> {
+  function serveController() {
     const metrics = createMetrics('controller');
     const line = controllerLine(metrics.registry, log);
     metrics.leading.set(1);
@@ -76,7 +61,7 @@ describe('alerts and dashboard', function () {
     });
   }
 
-  async function serveAgent(): Promise<number> {
+  function serveAgent() {
     const metrics = createMetrics('agent');
     const line = agentLine(metrics.registry);
     const add = addMetrics(metrics.registry);
@@ -96,40 +81,24 @@ describe('alerts and dashboard', function () {
     });
   }
 
-  async function serve(registry: ReturnType<typeof createMetrics>['registry'], work: () => void): Promise<number> {
-    const timer = setInterval(work, 50);
-    timer.unref();
-    const server = new HealthServer({ host: '127.0.0.1', port: 0, registry });
-    servers.push(server);
-    return server.start();
+  function serve(registry: ReturnType<typeof createMetrics>['registry'], work: () => void): () => Promise<string> {
+    setInterval(work, 50).unref();
+    return () => registry.metrics();
   }
 
-  const ask = async (path: string, query?: string): Promise<readonly unknown[]> => {
-    const search = query === undefined ? '' : `?${new URLSearchParams({ query })}`;
-    const answer = await fetch(`http://${address}/api/v1/${path}${search}`).catch(() => undefined);
-    if (answer === undefined || answer.status === 503) return [];
-    const body = (await answer.json()) as {
-      readonly status: string;
-      readonly error?: string;
-      readonly data?: { readonly result?: readonly unknown[]; readonly groups?: readonly unknown[] };
-    };
-    if (body.status === 'error') assert.fail(`${query}: ${body.error}`);
-    return body.data?.result ?? body.data?.groups ?? [];
-  };
-
   it('have rules that Prometheus accepts', async () => {
-    await run(join(bin, 'promtool'), ['check', 'rules', rules]);
-    await eventually('the rules are loaded', 60, async () => (await ask('rules')).length === 1);
+    await run(join(await prometheusPrograms(), 'promtool'), ['check', 'rules', rulesPath]);
+    await eventually('the rules are evaluated', 60, async () => (await prometheus.alerts()).length > 0);
   });
 
   it('get an answer to every query of the dashboard', async () => {
     for (const { title, queries } of panels)
-      for (const { query } of queries)
-        await eventually(
-          title,
-          30,
-          async () => (await ask('query', query.replaceAll('$__rate_interval', '1m'))).length > 0,
-        );
+      for (const { query } of queries) await eventually(title, 30, async () => (await prometheus.query(query)).length > 0);
+  });
+
+  it('show a Vpc without a claim as a tenant of its own', async () => {
+    const { query } = panels.find(({ title }) => title === 'Largest senders')!.queries[0]!;
+    assert.deepEqual((await prometheus.query(query)).map(({ labels }) => labels.tenant).sort(), ['Vpc own', 'shop']);
   });
 
   it('fire on what they are about, and only then', async () => {
@@ -142,19 +111,10 @@ describe('alerts and dashboard', function () {
       'SubnetesWatchBroken',
     ];
     for (const { name, query } of alerts) {
-      const holds = async (asked = query) => (await ask('query', asked)).length > 0;
+      const holds = async (asked = query) => (await prometheus.query(asked)).length > 0;
       if (firing.includes(name)) await eventually(name, 30, holds);
       // A busy machine misses scrapes, and then alerts rightly hold. So a moment counts only if every program was read.
       else await eventually(`${name} is silent`, 30, async () => !(await holds(`(${query}) or (up == 0)`)));
     }
   });
 });
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, 'close');
-  return port;
-}
