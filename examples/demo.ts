@@ -7,6 +7,7 @@
 import { mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { usualNetwork } from '../operator/cli/install/usual-network.ts';
+import { healthPorts } from '../operator/install/programs.ts';
 import { apiVersion } from '../src/api/group.ts';
 import { Bed } from '../test/support/bed/bed.ts';
 import { Cluster, defaultNetworkConfig } from '../test/support/bed/cluster.ts';
@@ -53,7 +54,9 @@ screen.progress('Starting a Kubernetes cluster of three nodes on this machine. T
 screen.progress(`Every command and its output goes to ${logFile}`);
 // The pods of "subnetes capture" and "subnetes check" use the product's image.
 const images = { ownImages: await demoImages(screen.progress), preloaded: [productImage] };
-const options = { nodes: 3, kubelets: true, external: true, controller: { supervised: true } } as const;
+// "subnetes top" asks the agents at the port that they have in an installation.
+const agent = { healthPort: healthPorts.agent };
+const options = { nodes: 3, kubelets: true, external: true, agent, controller: { supervised: true } } as const;
 // With the settings of "subnetes install", the guides work here as they are written.
 const networkConfig = { ...usualNetwork(defaultNetworkConfig.serviceCidrs) };
 const cluster = await Cluster.up({ ...options, networkConfig, ...images, log: screen.step }).catch((error: unknown) => {

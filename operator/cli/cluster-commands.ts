@@ -1,11 +1,12 @@
 /** The commands that look into a running cluster through its controller or with pods of their own. */
 
-import { Argument, type Command, Option } from 'commander';
+import { Argument, type Command, InvalidArgumentError, Option } from 'commander';
 import type { BundleFlags } from './bundle/bundle.ts';
 import type { CheckFlags } from './check/connectivity.ts';
 import type { CaptureFlags } from './commands/capture.ts';
 import type { FlowsFlags } from './commands/flows.ts';
 import type { NorthboundFlags } from './commands/northbound.ts';
+import type { TopFlags } from './top/top.ts';
 import type { TraceFlags } from './trace/trace.ts';
 
 /** How a command is made and run, as all of them. */
@@ -103,6 +104,15 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
       )(flags),
     );
 
+  command('top', "show the Vpcs with the most traffic, and what fills up; exits with 1 if a node's traffic is missing")
+    .option('-n, --namespace <name>', 'show only the VpcClaims of this namespace (default: all that you may read)')
+    .addOption(
+      new Option('--for <time>', 'how long to measure the traffic; 0 asks no node').argParser(seconds).default(5, '5s'),
+    )
+    .option('--limit <rows>', 'rows of each table; -o json has all', rows, 10)
+    .option(image[0], 'image with Node.js, for a cluster whose agents do not run as pods')
+    .action(runTidily<TopFlags>(async (flags, signal) => (await import('./top/top.ts')).top(flags, signal)));
+
   command('bundle', 'collect resources, network state and logs into an archive for a bug report, without secrets')
     .option(
       '--nodes <names>',
@@ -111,4 +121,9 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
     )
     .option('-w, --write <file>', 'file to write (default: subnetes-bundle-TIME.tar.gz)')
     .action(run<BundleFlags>(async (flags) => (await import('./bundle/bundle.ts')).writeBundle(flags)));
+}
+
+function rows(text: string): number {
+  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('write a whole number from 1');
+  return Number(text);
 }

@@ -17,6 +17,7 @@ const examples: Readonly<Record<string, readonly string[]>> = {
   suggest: ['suggest -n shop --watch 10m > policies.yaml', 'suggest -n shop --flows flows.json --default-deny'],
   migrate: ['migrate kube-ovn exported.yaml > subnetes.yaml', 'migrate calico policies/ -o json'],
   why: ['why pod web-0 -n shop', 'why deploy/web', 'why vsub/web'],
+  top: ['top', 'top --for 30s --limit 20', 'top -n shop -o json'],
   ipam: ['ipam', 'ipam 10.244.0.7'],
   decisions: ['decisions -n shop'],
   topology: ['topology', 'topology --watch', 'topology manifests/ --port 8080'],

@@ -12,6 +12,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Inspect the network:': {
     status: 'show the health of the installation',
     topology: 'draw a diagram of the network in your browser',
+    top: 'show the busiest Vpcs, and what fills up',
     ipam: 'show who uses which addresses',
     flows: 'show live connections and their policy verdicts',
     decisions: 'name the policies in exported flow records',

@@ -1,4 +1,5 @@
 /** Counts flows by workload, port and verdict. */
+import { columns } from '../explain/lines.ts';
 import type { Flow, FlowEnd } from '../model/flows/flow.ts';
 import { compare } from '../model/precedence.ts';
 import { interfaceSuffix, verdictText, workloadName } from './text.ts';
@@ -54,13 +55,5 @@ export function summaryText(rows: readonly SummaryRow[]): string {
       ...[String(connections), decision],
     ]),
   ];
-  const widths = lines[0]!.map((_, column) => Math.max(...lines.map((line) => line[column]!.length)));
-  return lines
-    .map((line) =>
-      line
-        .map((cell, column) => cell.padEnd(widths[column]!))
-        .join('  ')
-        .trimEnd(),
-    )
-    .join('\n');
+  return columns(lines);
 }

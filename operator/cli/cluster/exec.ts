@@ -20,6 +20,7 @@ export async function exec(
   api: Api,
   { namespace, pod, container }: ContainerRef,
   command: readonly string[],
+  signal?: AbortSignal,
 ): Promise<string> {
   const query = new URLSearchParams({ container, stdout: 'true', stderr: 'true' });
   for (const word of command) query.append('command', word);
@@ -34,11 +35,14 @@ export async function exec(
     bytes += message.length;
     if (bytes > MAX_BYTES) socket.terminate();
   });
-  const timer = setTimeout(() => socket.terminate(), DEADLINE_MS);
+  const end = () => socket.terminate();
+  const timer = setTimeout(end, DEADLINE_MS);
+  signal?.addEventListener('abort', end);
   try {
     await once(socket, 'close');
   } finally {
     clearTimeout(timer);
+    signal?.removeEventListener('abort', end);
   }
   const { status, message = 'the output is cut off' } = JSON.parse(result || '{}') as Status;
   return Buffer.concat(output).toString() + (status === 'Success' ? '' : `\n[${message}]\n`);

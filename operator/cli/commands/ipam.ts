@@ -1,6 +1,7 @@
 /** `subnetes ipam`: use of the Subnets' ranges and pools, who has an address, duplicates and leaks. */
 
 import { type AddressReport, addressReport, type Holder, type RangeUse } from '../../../src/explain/address-report.ts';
+import { usageBar } from '../../../src/explain/lines.ts';
 import { ownAddresses } from '../../../src/explain/own-addresses.ts';
 import { canonicalAddress } from '../../../src/net/loose.ts';
 import { observe } from '../../../src/preview/simulation.ts';
@@ -66,7 +67,7 @@ function rangeTable(ranges: readonly RangeUse[]): readonly string[] {
   return [
     `${'SUBNET'.padEnd(width)}  ${'RANGE'.padEnd(rangeWidth)}  USED`,
     ...ranges.map(
-      (each) => `${nameOf(each).padEnd(width)}  ${each.range.padEnd(rangeWidth)}  ${bar(each.used, each.total)}`,
+      (each) => `${nameOf(each).padEnd(width)}  ${each.range.padEnd(rangeWidth)}  ${usageBar(each.used, each.total)}`,
     ),
   ];
 }
@@ -82,13 +83,4 @@ function overview({ ranges, duplicates, orphans }: AddressReport): string {
   ]
     .filter((text) => text !== '')
     .join('\n');
-}
-
-const cells = 20;
-
-/** For example `██▏░░ 214 of 65533`. */
-function bar(used: number, total: string): string {
-  const share = Number(total) === 0 ? 1 : used / Number(total);
-  const full = Math.min(cells, Math.ceil(share * cells));
-  return `${'█'.repeat(full)}${'░'.repeat(cells - full)} ${used} of ${total.length > 12 ? `10^${total.length - 1}` : total}`;
 }

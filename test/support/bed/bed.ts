@@ -79,6 +79,8 @@ export interface ControllerOptions {
 
 /** How an agent is started. */
 export interface AgentOptions {
+  /** By default, it is not the port of an installation, which a test may start beside this agent. */
+  readonly healthPort?: number;
   /** Node.js and its flags, instead of those of the tests. */
   readonly node?: readonly string[];
   /** Path of the program of another release. */
@@ -285,7 +287,7 @@ export class Bed {
   /** Starts dist/agent.js in a node's namespace; wait for {@link Program.ready} before relying on it. */
   async startAgent(name: string, options: AgentOptions = {}): Promise<Program> {
     const node = this.node(name);
-    const healthPort = 9500;
+    const { healthPort = 9500 } = options;
     await mkdir(node.confDirectory, { recursive: true });
     const command = [
       ...nodeCommand(options.bundle ?? distribution('agent.js'), options.node),

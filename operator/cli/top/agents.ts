@@ -1,0 +1,137 @@
+/** Reads the agents' metrics. They listen on their nodes' loopback, so a short script asks them from a pod in the node's network. */
+import { setMaxListeners } from 'node:events';
+import { setTimeout as delay } from 'node:timers/promises';
+import { systemNamespace as namespace } from '../../../src/api/index.ts';
+import { v1Type } from '../../../src/kube/built-in.ts';
+import { apiVersionOf, type KubeObject } from '../../../src/kube/index.ts';
+import { sources } from '../../../src/model/sources.ts';
+import { componentLabel, healthPorts } from '../../install/programs.ts';
+import { nodeTables } from '../../monitoring/capacities.ts';
+import { Semaphore } from '../../process/semaphore.ts';
+import type { Api } from '../cluster/api.ts';
+import { exec } from '../cluster/exec.ts';
+import type { PodState } from '../cluster/pod-trouble.ts';
+import { podObject, programImage, reached, temporaryLabel, waitForPods } from '../cluster/temporary-pods.ts';
+import { UsageError } from '../errors.ts';
+import { doing } from '../report.ts';
+import { type NodeScrapes, type Scrape, samplesIn } from './samples.ts';
+import { meteringGauge, trafficCounters } from './traffic.ts';
+
+const CONNECTIONS = 32;
+const START_SECONDS = 60;
+
+const wanted = [...Object.values(trafficCounters), meteringGauge, ...nodeTables.map(({ metric }) => metric)];
+
+/** Prints the wanted series, and then the node's time, which the delays of the API server do not falsify. */
+const script = `
+process.on('uncaughtException', (error) => { console.log(error.message); process.exit(1); });
+http.get('http://127.0.0.1:${healthPorts.agent}/metrics', { signal: AbortSignal.timeout(10000) }, async (answer) => {
+  const seconds = Number(process.hrtime.bigint()) / 1e9;
+  if (answer.statusCode !== 200) throw new Error('the agent answers with status ' + answer.statusCode);
+  const lines = (await answer.setEncoding('utf8').toArray()).join('').split('\\n');
+  console.log([...lines.filter((line) => /^(${wanted.join('|')})/.test(line)), 'seconds ' + seconds].join('\\n'));
+});`;
+
+/** A node whose figures are missing. */
+export interface UnreadNode {
+  readonly node: string;
+  readonly cause: string;
+}
+
+export interface AgentQuery {
+  /** The nodes that should have an agent. */
+  readonly nodes: readonly string[];
+  /** Between the two scrapes. */
+  readonly seconds: number;
+  /** Of temporary pods. */
+  readonly image?: string | undefined;
+  readonly signal: AbortSignal;
+}
+
+type Outcomes = readonly (NodeScrapes | UnreadNode)[];
+
+/** Whether RBAC lets the user run commands in the agents' pods. */
+export async function mayReadAgents(api: Api): Promise<boolean> {
+  const type = v1Type('authorization.k8s.io', 'selfsubjectaccessreviews', 'SelfSubjectAccessReview', false);
+  const spec = { resourceAttributes: { namespace, verb: 'create', resource: 'pods', subresource: 'exec' } };
+  const review = { apiVersion: apiVersionOf(type), kind: type.kind, metadata: {}, spec };
+  const { status } = await api.client.create(type, review as unknown as KubeObject & { status?: { allowed: boolean } });
+  return status?.allowed === true;
+}
+
+/** Scrapes each agent twice. */
+export async function readAgents(api: Api, query: AgentQuery): Promise<Outcomes> {
+  const agents = await api.listAll<PodState>(sources.Pod.type, { namespace, labelSelector: `${componentLabel}=agent` });
+  if (agents.length > 0 || query.nodes.length === 0) return readThrough(api, agents, 'agent', query);
+  try {
+    return await readThroughTemporaryPods(api, query);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return query.nodes.map((node) => ({ node, cause: error.message }));
+  }
+}
+
+/** For agents that run as processes beside the cluster, as in the demo. */
+async function readThroughTemporaryPods(api: Api, query: AgentQuery): Promise<Outcomes> {
+  const run = `top-${crypto.randomUUID().slice(0, 8)}`;
+  const common = {
+    ...(await programImage(api, query.image)),
+    namespace,
+    labels: { [temporaryLabel]: 'top', run },
+    script: 'setInterval(() => {}, 1e6)',
+    args: [],
+    lifetime: query.seconds + 3 * START_SECONDS,
+    hostNetwork: true,
+  } as const;
+  const pods = query.nodes.map((node, index) => ({ ...common, node, name: `${run}-${index}` }));
+  try {
+    doing('starting a pod on each node');
+    for (const pod of pods) await api.apply(podObject(pod));
+    const selection = { namespace, labelSelector: `${temporaryLabel}=top,run=${run}` };
+    return await readThrough(
+      api,
+      await waitForPods(api, selection, pods.length, reached.running, START_SECONDS, query.signal),
+      'main',
+      query,
+    );
+  } finally {
+    await Promise.all(pods.map(({ name }) => api.remove(sources.Pod.type, { namespace, name })));
+  }
+}
+
+function readThrough(
+  api: Api,
+  pods: readonly PodState[],
+  container: string,
+  { nodes, seconds, signal }: AgentQuery,
+): Promise<Outcomes> {
+  doing(`measuring the traffic for ${seconds} s`);
+  setMaxListeners(0, signal); // every node listens
+  const connections = new Semaphore(CONNECTIONS);
+  const podOn = new Map(pods.filter(reached.running).map(({ spec, metadata }) => [spec.nodeName ?? '', metadata.name]));
+  const read = async (node: string): Promise<Outcomes[number]> => {
+    const pod = podOn.get(node);
+    if (pod === undefined) return { node, cause: 'no agent runs there' };
+    const scrape = () =>
+      connections.run(
+        () => exec(api, { namespace, pod, container }, ['node', '-e', script], signal).then(scrapeOf),
+        signal,
+      );
+    try {
+      const first = await scrape();
+      await delay(seconds * 1000, undefined, { signal });
+      return { node, first, last: await scrape() };
+    } catch (error) {
+      signal.throwIfAborted();
+      return { node, cause: `pod ${pod} was not read: ${(error as Error).message}` };
+    }
+  };
+  return Promise.all([...new Set([...nodes, ...podOn.keys()])].map(read));
+}
+
+function scrapeOf(output: string): Scrape {
+  const samples = samplesIn(output);
+  const end = samples.at(-1);
+  if (end?.name !== 'seconds') throw new Error(end ? 'the output is cut off' : output.trim().split('\n')[0]);
+  return { seconds: end.value, samples };
+}

@@ -1,0 +1,88 @@
+/** `subnetes top`: the Vpcs with the most traffic, and what fills up. */
+import { systemNamespace } from '../../../src/api/index.ts';
+import { Api } from '../cluster/api.ts';
+import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
+import { readableObjects, tell } from '../cluster/readable-objects.ts';
+import { UsageError } from '../errors.ts';
+import { type Format, progress, result } from '../report.ts';
+import { mayReadAgents, readAgents, type UnreadNode } from './agents.ts';
+import type { NodeScrapes } from './samples.ts';
+import { trafficTable, usageTable } from './tables.ts';
+import { isMetered, vpcTraffic } from './traffic.ts';
+import { clusterUsage, nodeUsage, usageKinds } from './usage.ts';
+
+/** Flags of the command. */
+export interface TopFlags extends ClusterFlags {
+  readonly output: Format;
+  readonly namespace?: string | undefined;
+  /** Seconds; 0 asks no agent. */
+  readonly for: number;
+  readonly limit: number;
+  readonly image?: string;
+}
+
+const MAX_WARNINGS = 5;
+
+/** Runs the command. Returns 1 if the traffic of a node is missing. */
+export async function top(flags: TopFlags, signal: AbortSignal): Promise<number> {
+  const api = new Api(await connectionOf(flags));
+  try {
+    const isShown = ({ tenant }: { readonly tenant: string }): boolean => tenant === (flags.namespace ?? tenant);
+    const readable = await readableObjects(api, namespaceOf(flags), usageKinds);
+    const { objects, hidden } = readable;
+    if (hidden.size === 0 && !objects.some(({ kind }) => kind === 'NetworkConfig'))
+      throw new UsageError(
+        'this cluster has no NetworkConfig: run "subnetes install", or choose another cluster with --context',
+      );
+    const ofCluster = clusterUsage(readable).filter(isShown);
+    if (ofCluster.length === 0)
+      throw new UsageError(
+        `you see no VpcClaim with addresses in namespace ${namespaceOf(flags)}: name the namespace of a claim with -n`,
+      );
+    if (!hidden.has('Subnet')) tell(hidden);
+
+    const nodes = objects.filter(({ kind }) => kind === 'NodeNetwork').map(({ metadata }) => metadata.name);
+    const { scrapes, unreadNodes } = await measure(api, nodes, flags, signal);
+    const traffic = scrapes.some(isMetered) ? vpcTraffic(scrapes).filter(isShown) : undefined;
+    const usage = [...ofCluster, ...scrapes.flatMap(nodeUsage).filter(isShown)].sort(
+      (a, b) => b.used / b.size - a.used / a.size,
+    );
+    const tables = [...(traffic ? [trafficTable(traffic, flags.limit)] : []), usageTable(usage, flags.limit)];
+    result(flags.output, { traffic, usage, unreadNodes }, tables.join('\n\n'));
+    return unreadNodes.length > 0 ? 1 : 0;
+  } finally {
+    api.close();
+  }
+}
+
+/** Reads the agents if the user may, and warns of what is missing. */
+async function measure(
+  api: Api,
+  nodes: readonly string[],
+  { for: seconds, image }: TopFlags,
+  signal: AbortSignal,
+): Promise<{ readonly scrapes: readonly NodeScrapes[]; readonly unreadNodes: readonly UnreadNode[] }> {
+  const nothing = { scrapes: [], unreadNodes: [] };
+  if (seconds === 0) return nothing;
+  if (!(await mayReadAgents(api))) {
+    progress(
+      'warning',
+      `traffic is left out, because it needs the right pods/exec in namespace ${systemNamespace}: ask an admin of the cluster`,
+    );
+    return nothing;
+  }
+  const outcomes = await readAgents(api, { nodes, seconds, image, signal });
+  const unreadNodes = outcomes.flatMap((each) => {
+    if ('cause' in each) return each;
+    return isMetered(each)
+      ? []
+      : { node: each.node, cause: "its agent is too old to count traffic, or can't read Open vSwitch" };
+  });
+  for (const { node, cause } of unreadNodes.slice(0, MAX_WARNINGS)) progress('warning', `node ${node}: ${cause}`);
+  if (unreadNodes.length > 0)
+    progress(
+      'warning',
+      `the traffic of ${unreadNodes.length} of ${outcomes.length} nodes is missing: see "subnetes status"`,
+    );
+  return { scrapes: outcomes.filter((each) => 'first' in each), unreadNodes };
+}

@@ -1,0 +1,94 @@
+/** What fills up. The figures of the cluster come from its objects, so RBAC decides who sees them. Those of nodes come from the agents. */
+import type { VpcClaimStatus } from '../../../src/api/index.ts';
+import { ownAddresses } from '../../../src/explain/own-addresses.ts';
+import type { SubnetUsage } from '../../../src/model/addressing/usage.ts';
+import type { SourceKind } from '../../../src/model/sources.ts';
+import { familyOfText } from '../../../src/net/text.ts';
+import { observe } from '../../../src/preview/simulation.ts';
+import { classSupplies, hardLimits, poolAddresses, subnetAddresses } from '../../../src/topology/capacity/stocks.ts';
+import { nodeTables } from '../../monitoring/capacities.ts';
+import type { Readable } from '../cluster/readable-objects.ts';
+import type { NodeScrapes } from './samples.ts';
+
+export interface Usage {
+  /** Such as `Subnet web`. */
+  readonly object: string;
+  /** Such as `ipv4 addresses`. */
+  readonly resource: string;
+  readonly tenant: string;
+  readonly used: number;
+  readonly size: number;
+}
+
+/** The kinds that hold ranges or numbers. */
+export const usageKinds: readonly SourceKind[] = [
+  'NetworkConfig',
+  'Node',
+  'NodeNetwork',
+  'ProviderNetwork',
+  'Vpc',
+  'VpcPeering',
+  'Subnet',
+  'Gateway',
+  'VpcClass',
+  'VpcClaim',
+  'LoadBalancerIPPool',
+];
+
+export function clusterUsage({ objects, hidden }: Readable): readonly Usage[] {
+  const observed = observe(objects);
+  if (hidden.has('Subnet'))
+    return ownAddresses(observed).ranges.map(({ subnet, range, used, total }) => ({
+      object: `Subnet ${subnet}`,
+      resource: `${familyOfText(range)} addresses`,
+      tenant: tenantOfSubnet(objects, subnet),
+      used,
+      size: Number(total),
+    }));
+  const { world } = observed;
+  const statusOf = (kind: SourceKind) => (name: string) =>
+    observed.objects.get(`${kind}/${name}`)?.status as SubnetUsage | undefined;
+  return [
+    ...subnetAddresses(world, statusOf('Subnet')).map(({ labels: { subnet, pool, family, tenant }, ...amounts }) => ({
+      object: `Subnet ${subnet}${pool && `, pool ${pool}`}`,
+      resource: `${family} addresses`,
+      tenant,
+      ...amounts,
+    })),
+    ...poolAddresses(world, statusOf('LoadBalancerIPPool')).map(({ labels, ...amounts }) => ({
+      object: `LoadBalancerIPPool ${labels.pool}`,
+      resource: `${labels.family} addresses`,
+      ...amounts,
+    })),
+    ...classSupplies(world).map(({ labels, ...amounts }) => ({
+      object: `VpcClass ${labels.class}`,
+      resource: `${labels.family} ranges`,
+      ...amounts,
+    })),
+    ...hardLimits(world)
+      // Only OVN's databases have this count.
+      .filter(({ labels }) => labels.limit !== 'vxlan_datapaths')
+      .map(({ labels, ...amounts }) => ({
+        object: 'cluster',
+        resource: labels.limit.replaceAll('_', ' '),
+        ...amounts,
+      })),
+  ].map(({ free, ...usage }) => ({ tenant: '', ...usage, used: usage.size - free }));
+}
+
+const tenantOfSubnet = (objects: Readable['objects'], name: string): string =>
+  objects.find(
+    ({ kind, status }) =>
+      kind === 'VpcClaim' && (status as VpcClaimStatus | undefined)?.subnets?.some(({ subnet }) => subnet === name),
+  )?.metadata.namespace ?? '';
+
+export function nodeUsage({ node, last: { samples } }: NodeScrapes): readonly Usage[] {
+  const values = new Map(samples.map(({ series, value }) => [series, value]));
+  return samples.flatMap(({ series, name, labels: { family, vpc, tenant = '' }, value }) => {
+    const table = nodeTables.find(({ metric }) => metric === name);
+    const size = table && values.get(series.replace(name, `${name}_limit`));
+    if (!size) return [];
+    const resource = [family, table.what, vpc && `in Vpc ${vpc}`].filter(Boolean).join(' ');
+    return { object: `node ${node}`, resource, tenant, used: value, size };
+  });
+}
