@@ -45,7 +45,10 @@ export async function scrape(): Promise<readonly Finding[]> {
   try {
     chassis.southbound.start();
     const leader = await fill(bed, chassis, sizes.SCRAPED_TENANTS);
-    const meter = new Meter(() => ({ controller: leader.daemon.program }), async () => 0);
+    const meter = new Meter(
+      () => ({ controller: leader.daemon.program }),
+      async () => 0,
+    );
     await meter.rest(5);
     await meter.calibrate();
     const read = () => leader.get('/metrics');

@@ -8,7 +8,6 @@ import { metricsTokenVariable } from '../process/metrics-access.ts';
 import { Agent } from './agent.ts';
 import { awaitOwnRole } from './beside/role-check.ts';
 import { agentFlags } from './flags.ts';
-import { trafficMetricNames } from './metering/metrics.ts';
 import { claimStoredState } from './stored-state.ts';
 
 const { values } = readFlags('agent', agentFlags);
@@ -88,7 +87,6 @@ const health = new HealthServer({
   ready: { network: () => wrongRole ?? agent.unready() },
   registry: metrics.registry,
   token: process.env[metricsTokenVariable],
-  confidential: Object.values(trafficMetricNames),
 });
 
 const shutdown = onShutdown({

@@ -6,22 +6,32 @@ import type { Registry } from 'prom-client';
 /** The environment variable with the token. */
 export const metricsTokenVariable = 'SUBNETES_METRICS_TOKEN';
 
-/** Neither setting limits a client on the node's loopback. */
+/** The token does not limit a client on the node's loopback. */
 export interface MetricsAccess {
   /** The bearer token that clients must send. */
   readonly token?: string | undefined;
-  /** The names of metrics that are left out while the program has no token. */
-  readonly confidential?: readonly string[];
 }
 
 const loopback = /^(?:::1$|(?:::ffff:)?127\.)/;
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
 
+/** Earlier releases served this metric without a token. */
+const alwaysServed = 'subnetes_namespace_rows';
+
+/** Metrics with the label `tenant` are left out while the program has no token. */
+const isConfidential = ({
+  name,
+  labelNames = [],
+}: {
+  readonly name: string;
+  readonly labelNames?: readonly string[];
+}): boolean => labelNames.includes('tenant') && name !== alwaysServed;
+
 /** The metrics in Prometheus' format; `undefined` if the client may read none. */
 export async function metricsFor(
   { socket, headers }: IncomingMessage,
   registry: Registry,
-  { token = '', confidential = [] }: MetricsAccess,
+  { token = '' }: MetricsAccess,
 ): Promise<string | undefined> {
   if (loopback.test(socket.remoteAddress ?? '')) return registry.metrics();
   // A Secret that was created from a file often ends with a newline.
@@ -32,10 +42,10 @@ export async function metricsFor(
   }
   const texts = registry
     .getMetricsAsArray()
-    .map(({ name }) =>
-      confidential.includes(name)
-        ? `# ${name} is served only on loopback, because this program has no token. Set metrics.tokenSecret.`
-        : registry.getSingleMetricAsString(name),
+    .map((metric) =>
+      isConfidential(metric)
+        ? `# ${metric.name} is served only on loopback, because this program has no token. Set metrics.tokenSecret.`
+        : registry.getSingleMetricAsString(metric.name),
     );
   return `${(await Promise.all(texts)).join('\n\n')}\n`;
 }

@@ -66,7 +66,8 @@ describe('subnetes install on nodes without OVN', function () {
   it("shows traffic and the nodes' tables, although the metrics are on loopback", async () => {
     const { code, stdout, stderr } = await subnetes('top', '--for', '1s', '--limit', '50');
     assert.equal(code, 0, stderr);
-    for (const line of [/^(VPC|No traffic) /, /^Subnet default /m, /^node n2 +conntrack zones/m]) assert.match(stdout, line);
+    for (const line of [/^(VPC|No traffic) /, /^Subnet default /m, /^node n2 +conntrack zones/m])
+      assert.match(stdout, line);
   });
 
   it('names its OVN, and bundles the state of nodes and databases', async () => {

@@ -11,7 +11,7 @@ const MAX_AGE_MS = 500;
 /** If Open vSwitch is slower than this, the scrape gets the previous totals, so that it does not lose the other metrics. */
 const WAIT_MS = 2_000;
 
-export const trafficMetricNames = { bytes: 'subnetes_vpc_bytes_total', packets: 'subnetes_vpc_packets_total' } as const;
+const trafficMetricNames = { bytes: 'subnetes_vpc_bytes_total', packets: 'subnetes_vpc_packets_total' } as const;
 
 const labelNames = ['vpc', 'tenant', 'direction', 'path'] as const;
 const labelTexts = new WeakMap<Total, string>();

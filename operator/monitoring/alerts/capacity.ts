@@ -18,10 +18,12 @@ export const capacityAlerts: readonly Alert[] = [
   {
     name: 'SubnetesTenantMetricsMissing',
     severity: 'warning',
-    query: 'count(subnetes_hard_limit_free{limit="link_numbers"} < subnetes_hard_limit) unless count(subnetes_subnet_addresses)',
+    query:
+      'count(subnetes_hard_limit_free{limit="link_numbers"} < subnetes_hard_limit) unless count(subnetes_subnet_addresses)',
     for: '30m',
     summary: 'The cluster has Vpcs, but Prometheus gets no metrics of Subnets',
-    cause: 'The controller has no token, so it serves the figures of tenants only on loopback. Or no Subnet has addresses yet.',
+    cause:
+      'The controller has no token, so it serves the figures of tenants only on loopback. Or no Subnet has addresses yet.',
     effect: 'The alerts on Subnets, Gateways, objects and the connections of Vpcs cannot fire.',
     steps: [
       'Create a Secret with the key `token` in `subnetes-system`, and name it in the value `metrics.tokenSecret`.',

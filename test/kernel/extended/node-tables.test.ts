@@ -100,7 +100,11 @@ describe("a node's connection table and firewall", function () {
     });
     assert.ok((await entries()) <= 50, `${await entries()} entries for 200 flows`);
     const agent = cluster.agents.get('n1')!;
-    await eventually('the metrics show it', 60, async () => Number(await agent.metric('subnetes_pod_connections')) >= 40);
+    await eventually(
+      'the metrics show it',
+      60,
+      async () => Number(await agent.metric('subnetes_pod_connections')) >= 40,
+    );
     assert.equal(await agent.metric('subnetes_pod_connections_limit'), 50);
     assert.notEqual(await agent.metric('subnetes_datapath_lost_packets_total'), undefined);
     // Not the server: these flows have filled its zone too.

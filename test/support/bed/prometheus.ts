@@ -29,7 +29,10 @@ export interface Prometheus {
  * Starts it. A relay serves the targets, because the programs of a bed listen in other network namespaces.
  * @param targets by the label `instance`, a function that returns the metrics, or `undefined` if the program is down
  */
-export async function startPrometheus(targets: Readonly<Record<string, () => Promise<string | undefined>>>, interval = '1s'): Promise<Prometheus> {
+export async function startPrometheus(
+  targets: Readonly<Record<string, () => Promise<string | undefined>>>,
+  interval = '1s',
+): Promise<Prometheus> {
   const program = join(await prometheusPrograms(), 'prometheus');
   const relay = createServer(async ({ url = '' }, response) => {
     const text = await targets[url.slice(1)]?.();
@@ -49,7 +52,12 @@ export async function startPrometheus(targets: Readonly<Record<string, () => Pro
   await writeFile(join(folder, 'prometheus.yaml'), stringify(config));
   const address = `127.0.0.1:${(await freePorts())[0]}`;
   const url = `http://${address}`;
-  const flags = [`--config.file=${folder}/prometheus.yaml`, `--storage.tsdb.path=${folder}/data`, `--web.listen-address=${address}`, `--web.external-url=${url}`];
+  const flags = [
+    `--config.file=${folder}/prometheus.yaml`,
+    `--storage.tsdb.path=${folder}/data`,
+    `--web.listen-address=${address}`,
+    `--web.external-url=${url}`,
+  ];
   const server = spawn(program, flags, { stdio: 'ignore' });
   const ended = once(server, 'exit');
 

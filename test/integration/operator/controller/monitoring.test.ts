@@ -23,7 +23,10 @@ describe("the controller's gauges of capacity and health", function () {
     await bed.apply(
       object('Vpc', 'own'),
       object('LoadBalancerIPPool', 'public', { ranges: ['192.0.2.1-192.0.2.20'] }),
-      object('VpcClass', 'teams', { ranges: [{ cidr: '10.64.0.0/22', prefixLength: 24 }], limits: { claims: 1, subnets: 1, ipv4Addresses: 256 } }),
+      object('VpcClass', 'teams', {
+        ranges: [{ cidr: '10.64.0.0/22', prefixLength: 24 }],
+        limits: { claims: 1, subnets: 1, ipv4Addresses: 256 },
+      }),
       ...teams.map((team) => object('VpcClaim', `${team}/main`)),
     );
     for (const team of teams) await bed.ready('vpcclaims', `${team}/main`);
@@ -38,7 +41,12 @@ describe("the controller's gauges of capacity and health", function () {
     bed.untilAsync(`${query} is [${values}]`, async () => isDeepStrictEqual(await valuesOf(query), values));
   const top = (...args: readonly string[]) => runSubnetes(bed.bed.kube.kubeconfig, ['top', ...args]);
 
-  for (const [test, prefix, size, left] of [[it, 29, 5, 2], [extendedIt, 30, 1, 0], [extendedIt, 28, 13, 5], [extendedIt, 24, 253, 25]] as const)
+  for (const [test, prefix, size, left] of [
+    [it, 29, 5, 2],
+    [extendedIt, 30, 1, 0],
+    [extendedIt, 28, 13, 5],
+    [extendedIt, 24, 253, 25],
+  ] as const)
     test(`raise an alert for a /${prefix} before a pod has to wait`, async () => {
       const name = `fill-${prefix}`;
       await bed.namespace(name);
@@ -79,7 +87,15 @@ describe("the controller's gauges of capacity and health", function () {
   });
 
   it("are hidden from a tenant, apart from its own claim's", async () => {
-    await bed.bed.kube.kubectl(['-n', 'red', 'create', 'rolebinding', 'team', '--clusterrole=subnetes-edit', '--user=red']);
+    await bed.bed.kube.kubectl([
+      '-n',
+      'red',
+      'create',
+      'rolebinding',
+      'team',
+      '--clusterrole=subnetes-view',
+      '--user=red',
+    ]);
     const own = await top('--as', 'red', '-n', 'red');
     assert.match(own.stdout, /^OBJECT.*\nSubnet red--main--pods .* 0 of 253\n$/);
     assert.match(own.stderr, /traffic is left out/);
@@ -99,7 +115,8 @@ describe("the controller's gauges of capacity and health", function () {
   it("name a node that claims the port of another node's pod", async () => {
     const port = portOf(await bed.ipOf(await bed.createPod('web', { namespace: 'blue', node: 'n1' })));
     await bed.bind('n1', port);
-    const claim = (node: string) => bed.bed.sbctl('--id=@it', 'get', 'Chassis', node, '--', 'set', 'Port_Binding', port, 'chassis=@it');
+    const claim = (node: string) =>
+      bed.bed.sbctl('--id=@it', 'get', 'Chassis', node, '--', 'set', 'Port_Binding', port, 'chassis=@it');
     await claim('n2');
     await shows('subnetes_ports_on_wrong_node{claimed_by="n2"}', 1);
     await shows('ALERTS{alertname="SubnetesPortOnWrongNode", claimed_by="n2"}', 1);

@@ -51,13 +51,17 @@ const cases: Readonly<Record<string, Case>> = {
   BGPSessionDown: single(5, 'bgp_session_up', 0, '0 0 1+0x70'),
   DatabaseRefuses: single(11, 'line_failures_total{program="controller"}', rising(1), 5),
   OvnHasKnownFaults: { at: 30, fires: [{ ovn_known_fault: 1 }], silent: [{ ovn_known_fault: '1+0x10 stale' }] },
-  NorthdResultsDiffered: single(2, 'northd_checks_total{result="different"}', '0 1+0x70', 0, { 'northd_checks_total{result="equal"}': rising(1) }),
+  NorthdResultsDiffered: single(2, 'northd_checks_total{result="different"}', '0 1+0x70', 0, {
+    'northd_checks_total{result="equal"}': rising(1),
+  }),
   RowsContested: single(11, 'line_heals_total', rising(20), '0 5+0x70'),
   PodsWaitForNetwork: single(11, 'cni_add_seconds_bucket{le="10"}', rising(5), rising(10), {
     'cni_add_seconds_bucket{le="30"}': rising(10),
     'cni_add_seconds_bucket{le="+Inf"}': rising(10),
   }),
-  ApiErrors: single(11, 'api_requests_total{status="503"}', rising(20), rising(5), { 'api_requests_total{status="404"}': rising(100) }),
+  ApiErrors: single(11, 'api_requests_total{status="503"}', rising(20), rising(5), {
+    'api_requests_total{status="404"}': rising(100),
+  }),
   WatchBroken: single(2, 'watch_broken_seconds', 61, 30),
   TunnelsBroken: single(2, 'tunnel_peers{loses="large"}', 1, 0, { 'tunnel_peers{loses="nothing"}': 3 }),
   EncryptionIncomplete: single(10, 'encryption_pairs_encrypted', 2, 3, { encryption_pairs: 3, encryption_enforced: 1 }),
@@ -66,16 +70,24 @@ const cases: Readonly<Record<string, Case>> = {
   OvnDeploymentDown: single(15, 'ovn_deployment_ready', 0, 1),
   CertificateEndsSoon: single(60, 'certificate_expiration_timestamp_seconds', 20 * 86_400, 22 * 86_400),
   NeighbourTableFull: single(2, 'neighbour_table_overflows_total', rising(1), 5),
-  TenantMetricsMissing: single(30, 'subnet_addresses', '_', 253, { 'hard_limit{limit="link_numbers"}': 4096, 'hard_limit_free{limit="link_numbers"}': 4095 }),
+  TenantMetricsMissing: single(30, 'subnet_addresses', '_', 253, {
+    'hard_limit{limit="link_numbers"}': 4096,
+    'hard_limit_free{limit="link_numbers"}': 4095,
+  }),
   SubnetAlmostFull: runningOut('subnet_addresses', [1, 2, 5, 13, 29, 61, 253, 65_533]),
-  SubnetFull: single(0, 'subnet_addresses_free', 0, 1, { 'subnet_addresses_free{tenant="shop"}': 0, 'subnet_addresses_free{pool="db"}': 0 }),
+  SubnetFull: single(0, 'subnet_addresses_free', 0, 1, {
+    'subnet_addresses_free{tenant="shop"}': 0,
+    'subnet_addresses_free{pool="db"}': 0,
+  }),
   LoadBalancerPoolAlmostFull: runningOut('load_balancer_addresses', [4, 256]),
   VpcClassAlmostFull: runningOut('class_ranges', [4, 4096]),
   HardLimitNear: runningOut('hard_limit', [4096]),
   ObjectNearLimit: {
     at: 5,
     fires: [{ 'objects_at_risk{kind="Vpc", reason="NearLimit"}': 1 }],
-    silent: [{ 'objects_at_risk{kind="NetworkConfig", reason="NearLimit"}': 1, 'objects_at_risk{reason="Shadowed"}': 1 }],
+    silent: [
+      { 'objects_at_risk{kind="NetworkConfig", reason="NearLimit"}': 1, 'objects_at_risk{reason="Shadowed"}': 1 },
+    ],
   },
   ConntrackTableAlmostFull: {
     at: 5,
@@ -86,20 +98,36 @@ const cases: Readonly<Record<string, Case>> = {
   VpcConnectionsRefused: single(2, 'vpc_connections_refused_total', rising(1), 7),
   ObjectsNotReady: {
     at: 15,
-    fires: [notReady('Subnet', 'broken', ''), notReady('NodeNetwork', 'unknown', ''), notReady('VpcClaim', 'settling', 'shop')],
+    fires: [
+      notReady('Subnet', 'broken', ''),
+      notReady('NodeNetwork', 'unknown', ''),
+      notReady('VpcClaim', 'settling', 'shop'),
+    ],
     silent: [notReady('VpcClaim', 'broken', 'shop'), notReady('IP', 'settling', 'shop')],
   },
   GatewayDown: {
     at: 3,
-    fires: [{ gateway_ready: '1 0+0x70' }, { 'gateway_ready{pod="old"}': '1 stale', 'gateway_ready{pod="new"}': '_ 0+0x70' }],
+    fires: [
+      { gateway_ready: '1 0+0x70' },
+      { 'gateway_ready{pod="old"}': '1 stale', 'gateway_ready{pod="new"}': '_ 0+0x70' },
+    ],
     silent: [{ gateway_ready: 0 }, { gateway_ready: '1 0 1+0x70' }, { gateway_ready: '1 0 stale' }],
   },
-  GatewayRedundancyReduced: single(30, 'objects_at_risk{kind="Gateway", reason="ReducedRedundancy"}', 1, '1+0x20 stale'),
+  GatewayRedundancyReduced: single(
+    30,
+    'objects_at_risk{kind="Gateway", reason="ReducedRedundancy"}',
+    1,
+    '1+0x20 stale',
+  ),
   DatapathLosesPackets: single(11, 'datapath_lost_packets_total', rising(600), '0 5000+0x70'),
   MeteringDown: single(10, 'metering_up', 0, '0 0 1+0x70'),
   PortOnWrongNode: {
     at: 23,
-    fires: [{ ports_on_wrong_node: '_x20 1+0x50' }, { wrong_port_claims_total: '_x20 50+0x50' }, { wrong_port_claims_total: '1+0x19 9+0x50' }],
+    fires: [
+      { ports_on_wrong_node: '_x20 1+0x50' },
+      { wrong_port_claims_total: '_x20 50+0x50' },
+      { wrong_port_claims_total: '1+0x19 9+0x50' },
+    ],
     silent: [{ ports_on_wrong_node: '1 1 stale' }, { wrong_port_claims_total: '1+0x20 2+0x50' }],
   },
 };
@@ -132,9 +160,13 @@ describe('each alert', function () {
 
   for (const rule of ruleGroups().flatMap(({ rules }) => rules))
     it(`fires in time, and only for its cause: ${rule.alert}`, async () => {
-      const { at, fires, silent } = cases[rule.alert.replace('Subnetes', '')] ?? assert.fail('add a case for this alert');
+      const { at, fires, silent } =
+        cases[rule.alert.replace('Subnetes', '')] ?? assert.fail('add a case for this alert');
       const early = at > 0 ? [[at - 1, false] as const] : [];
-      const tests = [...fires.map((input) => testOf(input, [...early, [at, true]])), ...silent.map((input) => testOf(input, [[MINUTES, false]]))];
+      const tests = [
+        ...fires.map((input) => testOf(input, [...early, [at, true]])),
+        ...silent.map((input) => testOf(input, [[MINUTES, false]])),
+      ];
       await writeFile(join(folder, 'rules.yaml'), stringify({ groups: [{ name: 'one', rules: [rule] }] }));
       await writeFile(join(folder, 'test.yaml'), stringify({ rule_files: ['rules.yaml'], tests }));
       await run(promtool, ['test', 'rules', join(folder, 'test.yaml')]);
@@ -142,7 +174,12 @@ describe('each alert', function () {
 
   it('names only metrics that the programs export, and so does each panel', async () => {
     const reference = await readFile(new URL('../../../../docs/reference/metrics.md', import.meta.url), 'utf8');
-    const names = [...alerts, ...panels.flatMap(({ queries }) => queries)].flatMap(({ query }) => query.match(/subnetes_\w+/g) ?? []);
-    assert.deepEqual(names.filter((name) => !reference.includes(`\`${name.replace(/_bucket$/, '')}\``)), []);
+    const names = [...alerts, ...panels.flatMap(({ queries }) => queries)].flatMap(
+      ({ query }) => query.match(/subnetes_\w+/g) ?? [],
+    );
+    assert.deepEqual(
+      names.filter((name) => !reference.includes(`\`${name.replace(/_bucket$/, '')}\``)),
+      [],
+    );
   });
 });

@@ -10,7 +10,13 @@ import { lineMetrics as agentLine } from '../../../../operator/agent/line-metric
 import { addMetrics } from '../../../../operator/agent/pods/metrics.ts';
 import { lineMetrics as controllerLine } from '../../../../operator/controller/line-metrics.ts';
 import { alerts } from '../../../../operator/monitoring/alerts.ts';
-import { classCapacity, hardLimitCapacity, nodeTables, poolCapacity, subnetCapacity } from '../../../../operator/monitoring/capacities.ts';
+import {
+  classCapacity,
+  hardLimitCapacity,
+  nodeTables,
+  poolCapacity,
+  subnetCapacity,
+} from '../../../../operator/monitoring/capacities.ts';
 import { panels } from '../../../../operator/monitoring/dashboard.ts';
 import { createMetrics, watchMetrics } from '../../../../operator/process/index.ts';
 import { run } from '../../../../tools/command.ts';
@@ -25,7 +31,10 @@ describe('alerts and dashboard', function () {
   let prometheus: Prometheus;
 
   before(async () => {
-    prometheus = await startPrometheus({ controller: serveController(), agent: serveAgent(), tenants: serveTenants }, '200ms');
+    prometheus = await startPrometheus(
+      { controller: serveController(), agent: serveAgent(), tenants: serveTenants },
+      '200ms',
+    );
   });
   after(() => prometheus?.stop());
 
@@ -33,13 +42,24 @@ describe('alerts and dashboard', function () {
   async function serveTenants(): Promise<string> {
     const traffic = ['vpc="shop--main",tenant="shop"', 'vpc="own",tenant=""'].flatMap((owner) =>
       ['ingress', 'egress'].flatMap((direction) =>
-        ['bytes', 'packets'].map((unit) => `vpc_${unit}_total{${owner},direction="${direction}",path="nodes"} ${performance.now()}`),
+        ['bytes', 'packets'].map(
+          (unit) => `vpc_${unit}_total{${owner},direction="${direction}",path="nodes"} ${performance.now()}`,
+        ),
       ),
     );
-    const others = ['namespace_rows', 'gateway_ready', 'gateway_active_node', 'datapath_lost_packets_total', 'vpc_connections_refused_total', 'objects_not_ready{tenant="shop",state="broken"}'];
+    const others = [
+      'namespace_rows',
+      'gateway_ready',
+      'gateway_active_node',
+      'datapath_lost_packets_total',
+      'vpc_connections_refused_total',
+      'objects_not_ready{tenant="shop",state="broken"}',
+    ];
     return [
       ...[...traffic, ...others.map((name) => `${name} 1`)].map((line) => `subnetes_${line}\n`),
-      ...[subnetCapacity, poolCapacity, classCapacity, hardLimitCapacity].map(({ metric }) => `${metric} 100\n${metric}_free 50\n`),
+      ...[subnetCapacity, poolCapacity, classCapacity, hardLimitCapacity].map(
+        ({ metric }) => `${metric} 100\n${metric}_free 50\n`,
+      ),
       ...nodeTables.map(({ metric }) => `${metric} 50\n${metric}_limit 100\n`),
     ].join('');
   }
@@ -93,7 +113,8 @@ describe('alerts and dashboard', function () {
 
   it('get an answer to every query of the dashboard', async () => {
     for (const { title, queries } of panels)
-      for (const { query } of queries) await eventually(title, 30, async () => (await prometheus.query(query)).length > 0);
+      for (const { query } of queries)
+        await eventually(title, 30, async () => (await prometheus.query(query)).length > 0);
   });
 
   it('show a Vpc without a claim as a tenant of its own', async () => {

@@ -17,10 +17,36 @@ describe('the check of port claims', function () {
     bed = await Bed.up({ nodes: 0 });
     await bed.sbctl(...[1, 2, 3].flatMap((node) => ['--', 'chassis-add', `n${node}`, 'geneve', `192.0.2.${node}`]));
     const stamp = ['external_ids:subnetes-owner=IP/shop/db.v1', 'external_ids:subnetes-installation=test'];
-    await bed.nbctl('--wait=sb', 'ls-add', 'shop', '--', 'lsp-add', 'shop', port, '--', 'set', 'Logical_Switch_Port', port, ...stamp);
-    const north = new OvsdbClient({ database: 'OVN_Northbound', endpoints: [bed.northbound.unix], tables: northboundTables });
-    const south = new OvsdbClient({ database: 'OVN_Southbound', endpoints: [bed.southbound.unix], tables: claimTables });
-    claims = new WrongClaims({ northbound: north.replica, southbound: south.replica, installation: 'test', onClaim: (_, chassis) => counted.push(chassis) });
+    await bed.nbctl(
+      '--wait=sb',
+      'ls-add',
+      'shop',
+      '--',
+      'lsp-add',
+      'shop',
+      port,
+      '--',
+      'set',
+      'Logical_Switch_Port',
+      port,
+      ...stamp,
+    );
+    const north = new OvsdbClient({
+      database: 'OVN_Northbound',
+      endpoints: [bed.northbound.unix],
+      tables: northboundTables,
+    });
+    const south = new OvsdbClient({
+      database: 'OVN_Southbound',
+      endpoints: [bed.southbound.unix],
+      tables: claimTables,
+    });
+    claims = new WrongClaims({
+      northbound: north.replica,
+      southbound: south.replica,
+      installation: 'test',
+      onClaim: (_, chassis) => counted.push(chassis),
+    });
     clients = [north, south];
     for (const client of clients) client.start();
     for (const client of clients) await client.synced();
@@ -36,7 +62,8 @@ describe('the check of port claims', function () {
     for (const client of clients) await client.transact([{ op: 'comment', comment: 'barrier' }]);
     return claims.byPort.get(port) ?? [];
   }
-  const request = (nodes: string) => wrongAfter(bed.nbctl('--wait=sb', 'lsp-set-options', port, `requested-chassis=${nodes}`));
+  const request = (nodes: string) =>
+    wrongAfter(bed.nbctl('--wait=sb', 'lsp-set-options', port, `requested-chassis=${nodes}`));
   const claim = (node: string, ...columns: readonly string[]) =>
     wrongAfter(bed.sbctl('--id=@it', 'get', 'Chassis', node, '--', 'set', 'Port_Binding', port, ...columns));
 

@@ -17,7 +17,11 @@ const scraped = (seconds: number, first: readonly string[], last: readonly strin
 describe('subnetes top', () => {
   it("adds the nodes' rates, each over its own time, and shows the busiest Vpcs", () => {
     const traffic = vpcTraffic([
-      scraped(4, [up, sent('idle', 'nodes', 9)], [up, sent('idle', 'nodes', 9), sent('b', 'nodes', 4), sent('a', 'nodes', 500_000)]),
+      scraped(
+        4,
+        [up, sent('idle', 'nodes', 9)],
+        [up, sent('idle', 'nodes', 9), sent('b', 'nodes', 4), sent('a', 'nodes', 500_000)],
+      ),
       scraped(8, [up, sent('a', 'peering', 1e6)], [up, sent('a', 'peering', 4e6)]),
     ]);
     assert.deepEqual(trafficTable(traffic, 1).split('\n'), [
@@ -42,6 +46,9 @@ describe('subnetes top', () => {
       'subnetes_pod_connections{vpc="a"} 95',
       'subnetes_pod_connections_limit{vpc="a"} 100',
     ];
-    assert.match(usageTable(nodeUsage(scraped(1, [], lines)), 10), /^.*\nnode n1 +connections of one pod in Vpc a .* 95 of 100 +almost full$/);
+    assert.match(
+      usageTable(nodeUsage(scraped(1, [], lines)), 10),
+      /^.*\nnode n1 +connections of one pod in Vpc a .* 95 of 100 +almost full$/,
+    );
   });
 });

@@ -5,11 +5,15 @@ import { metricsFor } from '../../../../operator/process/metrics-access.ts';
 
 describe('access to metrics', () => {
   const registry = new Registry();
-  for (const name of ['health', 'traffic']) new Gauge({ name, help: name, registers: [registry] });
+  new Gauge({ name: 'health', help: 'public', registers: [registry] });
+  new Gauge({ name: 'traffic', help: 'confidential', labelNames: ['tenant'], registers: [registry] }).set(
+    { tenant: 'a' },
+    1,
+  );
 
   async function served(token: string | undefined, remoteAddress: string | undefined, authorization?: string) {
     const request = { socket: { remoteAddress }, headers: { authorization } } as never;
-    return (await metricsFor(request, registry, { token, confidential: ['traffic'] }))?.match(/^\w+/gm)?.join();
+    return (await metricsFor(request, registry, { token }))?.match(/^\w+/gm)?.join();
   }
 
   it('is complete on loopback', async () => {
