@@ -2,8 +2,9 @@
 import { connectionLimitDrops, datapathCounters, limitedZones } from '../../../src/kernel/limit-counters.ts';
 import { kernelDatapath } from '../../../src/node/host/datapath.ts';
 import { guardTableName } from '../../../src/node/node-links/guard-table.ts';
-import { CommandError, runCommand } from '../host/command.ts';
+import { CommandError } from '../host/command.ts';
 import { askSwitch } from '../host/control-socket.ts';
+import { listRules } from '../kernel/drivers/tables.ts';
 import type { Core, Task } from '../task.ts';
 import { vpcConnectionMetrics, zoneMetrics } from './connection-metrics.ts';
 import { datapathMetrics } from './datapath-metrics.ts';
@@ -20,7 +21,7 @@ export function monitoring({ options: { registry, onBug }, node, store: { world 
   const sources = {
     world,
     node,
-    drops: reading(() => runCommand('nft', ['--terse', 'list', 'table', 'inet', guardTableName]), connectionLimitDrops),
+    drops: reading(() => listRules(guardTableName), connectionLimitDrops),
     zones: reading(() => askSwitch('dpctl/ct-get-limits', kernelDatapath), limitedZones),
   };
   datapathMetrics(

@@ -2,7 +2,7 @@
 import { isOurTable, namesTable, nicShieldTable } from '../../../../src/kernel/marks.ts';
 import { type Table, tableId, transactionOf } from '../../../../src/kernel/objects.ts';
 import { getOrCreate } from '../../../../src/store/get-or-create.ts';
-import { CommandError } from '../../host/command.ts';
+import { CommandError, runCommand } from '../../host/command.ts';
 import type { Driver, Step } from '../driver.ts';
 import { NetnsRunner } from '../netns.ts';
 import { EditedTable } from './edited-table.ts';
@@ -134,3 +134,7 @@ export async function ourTables(): Promise<readonly string[]> {
 export async function deleteTable(id: string): Promise<void> {
   await new NetnsRunner().run('nft', ['-f', '-'], { input: `table ${id}\ndelete table ${id}\n` });
 }
+
+/** The rules of one of the node's tables with their counters, and without the elements of its sets. */
+export const listRules = (name: string): Promise<string> =>
+  runCommand('nft', ['--terse', 'list', 'table', 'inet', name]);
