@@ -53,6 +53,8 @@ export interface ReadReplica {
   get(table: string, uuid: Uuid): ReplicaRow | undefined;
   /** All rows of a table. */
   rows(table: string): Iterable<ReplicaRow>;
+  /** The rows with a name, in a table that is stamped by name. */
+  named(table: string, name: string): Iterable<ReplicaRow>;
   /** Whether the server has the table, or the column of it (an older schema may not). */
   has(table: string, column?: string): boolean;
 }
@@ -180,8 +182,8 @@ function* freeName(
   rules: TableRules,
 ): Generator<Change> {
   if (!rules.stampedByName) return;
-  for (const other of replica.rows(table)) {
-    if (other._uuid === uuid || other.name !== columns.name) continue;
+  for (const other of replica.named(table, String(columns.name))) {
+    if (other._uuid === uuid) continue;
     const name = stampName(installation, replacedOwner(other._uuid));
     yield { kind: 'update', owner, table, uuid: other._uuid, columns: { name }, released: new Set() };
   }
@@ -208,11 +210,10 @@ function strongReferences(ownership: Ownership): ReadonlyMap<string, readonly Pa
 
 /** The columns of a row that the server knows. */
 function writable({ replica }: Context, row: Row, rules: TableRules): Record<string, Value> {
-  return Object.fromEntries(
-    [...rules.ours, ...Object.keys(rules.ourKeys ?? {})].flatMap((column) =>
-      row.columns[column] !== undefined && replica.has(row.table, column) ? [[column, row.columns[column]]] : [],
-    ),
-  );
+  const columns: Record<string, Value> = {};
+  for (const column of [...rules.ours, ...Object.keys(rules.ourKeys ?? {})])
+    if (row.columns[column] !== undefined && replica.has(row.table, column)) columns[column] = row.columns[column];
+  return columns;
 }
 
 function changedColumns(
@@ -492,8 +493,7 @@ function ownerOf(context: Context, table: string, uuid: Uuid): Owner | undefined
     : undefined;
 }
 
-function holds(value: Value, element: Atom): boolean {
-  return value instanceof Set || value instanceof Map ? value.has(element) : value === element;
-}
+const holds = (value: Value, element: Atom): boolean =>
+  value instanceof Set || value instanceof Map ? value.has(element) : value === element;
 
 const firstOf = ([first = '']: Iterable<Owner>): Owner => first;

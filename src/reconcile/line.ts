@@ -81,6 +81,7 @@ export class Line<Inputs extends LineInputs> {
     this.#replica = {
       get: (table, uuid) => database.replica.table(table).get(uuid),
       rows: (table) => database.replica.table(table).rows(),
+      named: (table, name) => database.replica.table(table).find('name', name),
       has: (table, column) => database.has(table, column),
     };
     this.#translations = new Translations(store, options.kinds, ownership, options.installation);
@@ -314,6 +315,7 @@ export class Line<Inputs extends LineInputs> {
     // Again after each commit: it may have unblocked other rows, and another client may have changed some meanwhile.
     for (let round = 0; ; round++) {
       for (let turn = 1; !this.#isCaughtUp(turn > MOST_TURNS); turn++) await this.#translate(signal);
+      const comparedAt = performance.now();
       const difference = this.#difference();
       const { changes: committable, blocked } = this.#committable(difference);
       this.#confirm(difference, [...committable.map(({ owner }) => owner), ...blocked.keys()]);
@@ -321,6 +323,7 @@ export class Line<Inputs extends LineInputs> {
       const { changes, held, heldUntil, isBatch } = this.#batches.choose(committable, round === 0);
       for (const owner of held) if (this.#unconfirmed.has(owner)) this.#states.realised(owner, false);
       this.#schedule.wakeAt(heldUntil);
+      if (changes.length === 0 && committable.length > 0) this.#schedule.noteHeldBatch(performance.now() - comparedAt);
       if (changes.length === 0) break;
       if (round === 3) {
         // The server accepts the changes and the rows stay different: wait before the next attempt.

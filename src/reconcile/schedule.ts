@@ -4,10 +4,14 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 /** Milliseconds until what the server refused is tried again. */
 const RETRY_MS = 2000;
 
+/** Each pass compares all rows of a waiting batch. The next pass waits so many times as long as that took, but at most for so long. */
+const REST = { factor: 20, mostMs: 500 } as const;
+
 /** The pacing and the retries of one line. */
 export class Schedule {
   readonly #intervalMs: () => number;
   #lastCommit = Number.NEGATIVE_INFINITY;
+  #restEnd = Number.NEGATIVE_INFINITY;
   #retryAt = Number.POSITIVE_INFINITY;
   #wakeAt = Number.POSITIVE_INFINITY;
   #isRetrying = false;
@@ -41,6 +45,11 @@ export class Schedule {
     this.#lastCommit = performance.now();
   }
 
+  /** Notes that a pass took so many milliseconds to compare rows, and left some of them for a later batch. */
+  noteHeldBatch(comparisonMs: number): void {
+    this.#restEnd = performance.now() + Math.min(REST.factor * comparisonMs, REST.mostMs);
+  }
+
   /** Tries again after a pause, in place of any retry planned before. */
   retryLater(): void {
     this.#retryAt = performance.now() + RETRY_MS;
@@ -56,9 +65,9 @@ export class Schedule {
     this.#isRetrying = false;
   }
 
-  /** Puts a pass with little work off until the interval since the last transaction is over. Says whether it did. */
+  /** Puts a pass with little work off until the interval since the last transaction, and the rest after a held batch, are over. Says whether it did. */
   defers(hasLittleWork: () => boolean): boolean {
-    this.#isDeferred = performance.now() < this.#lastCommit + this.#intervalMs() && hasLittleWork();
+    this.#isDeferred = performance.now() < this.#deferredUntil && hasLittleWork();
     return this.#isDeferred;
   }
 
@@ -74,8 +83,12 @@ export class Schedule {
     this.#isRetrying = true;
   }
 
+  get #deferredUntil(): number {
+    return Math.max(this.#lastCommit + this.#intervalMs(), this.#restEnd);
+  }
+
   async #pause(signal: AbortSignal): Promise<void> {
-    const deferredUntil = this.#isDeferred ? this.#lastCommit + this.#intervalMs() : Number.POSITIVE_INFINITY;
+    const deferredUntil = this.#isDeferred ? this.#deferredUntil : Number.POSITIVE_INFINITY;
     const due = Math.min(this.#retryAt, this.#wakeAt, deferredUntil);
     await new Promise<void>((resolve) => {
       const timer = Number.isFinite(due) ? setTimeout(done, Math.max(0, due - performance.now())) : undefined;

@@ -50,6 +50,7 @@ describe('rows that are ours through another row', () => {
     const replica = {
       get: (table: string, uuid: string) => rows[table]?.find(({ _uuid }) => _uuid === uuid),
       rows: (table: string) => rows[table] ?? [],
+      named: () => [],
       has: () => true,
     };
     return diff(assembly, replica, ownership, 'here', () => false).changes.map((each) =>
@@ -74,7 +75,7 @@ describe('rows that are ours through another row', () => {
     assembly.touch('Book', 'my book').whole = true;
     const book: ReplicaRow = { _uuid: 'my book', external_ids: stamped };
     const changesWith = (notes: readonly ReplicaRow[]) => {
-      const replica = { get: () => book, rows: () => notes, has: () => true };
+      const replica = { get: () => book, rows: () => notes, named: () => [], has: () => true };
       return diff(assembly, replica, ownership, 'here', () => false).changes.map(({ kind }) => kind);
     };
     assert.deepEqual(changesWith([{ _uuid: 'mine', books: new Set(['my book']) }]), []);
