@@ -171,6 +171,12 @@ export class Line<Inputs extends LineInputs> {
     return this.#progress.revision;
   }
 
+  /** Raises {@link revision}, so that it covers what an earlier leader has written too. */
+  raiseRevision(): void {
+    this.#progress.request();
+    this.wake();
+  }
+
   /** The rows that each owner wants; for tests. */
   get assembly(): Assembly {
     return this.#assembly;

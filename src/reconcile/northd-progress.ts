@@ -100,6 +100,11 @@ export class NorthdProgress {
     return [raising(confirmation)];
   }
 
+  /** Asks for a confirmation of all that the database holds, as after a change that was written without raising the counter. */
+  request(): void {
+    if (this.#confirmation) this.#promised = this.#counter(this.#confirmation.raised) + 1;
+  }
+
   /** Whether changes have been written without raising the counter, and it may be raised for them now. */
   get isRequestDue(): boolean {
     return this.#promised !== undefined && this.#hasAnswered(this.#confirmation!);

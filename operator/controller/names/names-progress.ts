@@ -44,6 +44,7 @@ export class NamesProgress {
   /** Begins to write: this process leads. */
   activate(): void {
     this.#active = true;
+    if ([...this.#waiting].some((node) => this.#mayBeOwedRevision(node))) this.#context.line.raiseRevision();
     this.#look();
   }
 
@@ -51,6 +52,13 @@ export class NamesProgress {
   stop(): void {
     this.#active = false;
     this.#queue.stop();
+  }
+
+  /** Whether the last leader may have written a node's addresses, and ended before it could raise the revision for them. */
+  #mayBeOwedRevision(node: string): boolean {
+    const { store, line } = this.#context;
+    const { metadata, status } = (store.raw('NodeNames', node) ?? {}) as Partial<NodeNames>;
+    return status?.observedGeneration !== metadata?.generation || status?.revision === line.revision + 1;
   }
 
   #look(): void {
