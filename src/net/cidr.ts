@@ -63,15 +63,13 @@ export function networkOfOne({ family, value }: Address): Cidr {
 export function cidrsOf({ family, first, last }: Range): readonly Cidr[] {
   const bits = bitsOf(family);
   const result: Cidr[] = [];
+  const highestBit = (value: bigint): number => value.toString(2).length - 1;
   for (let start = first; start <= last; ) {
-    let prefix = bits;
-    let size = 1n;
     // The largest network that begins here and ends in the range.
-    while (prefix > 0 && start % (size * 2n) === 0n && start + size * 2n - 1n <= last) {
-      size *= 2n;
-      prefix--;
-    }
-    result.push({ family, first: start, last: start + size - 1n, prefix });
+    const alignment = start === 0n ? bits : highestBit(start & -start);
+    const hostBits = Math.min(alignment, highestBit(last - start + 1n));
+    const size = 1n << BigInt(hostBits);
+    result.push({ family, first: start, last: start + size - 1n, prefix: bits - hostBits });
     start += size;
   }
   return result;

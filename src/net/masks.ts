@@ -2,22 +2,44 @@
 import { bitsOf, type Family, formatAddress } from './address.ts';
 import type { Cidr } from './cidr.ts';
 
+/** The addresses that differ from `value` only in the bits of `wildcard`. */
+interface Pattern {
+  readonly value: bigint;
+  readonly wildcard: bigint;
+}
+
 /**
  * Exactly the addresses of some networks, as few texts of the form `address/mask`. Networks that differ in one bit are merged, so a regular
  * plan such as 10.0.0.0/24, 10.1.0.0/24 … 10.63.0.0/24 needs one text.
  */
 export function asMasked(networks: readonly Cidr[], family: Family): readonly string[] {
-  const all = (1n << BigInt(bitsOf(family))) - 1n;
-  // The keys are text, because V8 hashes only the lowest 64 bits of a BigInt.
-  const keyOf = (value: bigint, mask: bigint): string => `${value.toString(16)}/${mask.toString(16)}`;
-  const entries = new Map<string, readonly [value: bigint, mask: bigint]>();
-  const add = (value: bigint, mask: bigint): unknown => entries.set(keyOf(value, mask), [value, mask]);
-  for (const each of networks) if (each.family === family) add(each.first, all - (each.last - each.first));
-  for (let bit = 1n; bit < all; bit <<= 1n)
-    for (const [key, [value, mask]] of entries)
-      if (value & bit && entries.delete(keyOf(value ^ bit, mask))) {
-        entries.delete(key);
-        add(value ^ bit, mask ^ bit);
-      }
-  return [...entries.values()].map((entry) => entry.map((value) => formatAddress({ family, value })).join('/'));
+  const size = 1n << BigInt(bitsOf(family));
+  const patterns = networks
+    .filter((each) => each.family === family)
+    .map(({ first, last }) => ({ value: first, wildcard: last - first }));
+  return merged(patterns, 0n, size).map(({ value, wildcard }) =>
+    [value, size - 1n - wildcard].map((part) => formatAddress({ family, value: part })).join('/'),
+  );
+}
+
+/** Merges the patterns within each half of a network, and then those that both halves have. The result is in ascending order. */
+function merged(patterns: readonly Pattern[], first: bigint, size: bigint): readonly Pattern[] {
+  if (patterns.length < 2) return patterns;
+  if (size === 1n) return [patterns.reduce((a, b) => (b.wildcard > a.wildcard ? b : a))];
+  const bit = size >> 1n;
+  const middle = first + bit;
+  const halves: [Pattern[], Pattern[]] = [[], []];
+  for (const each of patterns) halves[each.value < middle ? 0 : 1].push(each);
+  const lower = [...merged(halves[0], first, bit)];
+  const unpaired: Pattern[] = [];
+  let index = 0;
+  for (const upper of merged(halves[1], middle, bit)) {
+    const value = upper.value - bit;
+    while (index < lower.length && lower[index]!.value < value) index++;
+    const twin = lower[index];
+    if (twin?.value === value && twin.wildcard === upper.wildcard)
+      lower[index] = { value, wildcard: twin.wildcard | bit };
+    else unpaired.push(upper);
+  }
+  return lower.concat(unpaired);
 }

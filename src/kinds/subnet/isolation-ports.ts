@@ -16,6 +16,7 @@ export function closedPortMatches(sources: readonly AllowedSource[], family: Fam
   const own = sources.filter(({ range }) => range.family === family);
   const unlimited = own.filter(({ ports }) => !ports).map(({ range }) => range);
   const limited = own.filter(({ ports }) => ports).map(({ range }) => range);
+  if (limited.length === 0) return new Map();
   // Later fragments have no ports. They are useless without the first fragment, which is checked.
   const from = (ranges: readonly Cidr[]): string =>
     `${ipOf(family)}.src == {${[...new Set(ranges.map(formatCidr))].join(', ')}} && !ip.later_frag`;

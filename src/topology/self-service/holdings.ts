@@ -142,8 +142,12 @@ const freeBlocksIn: Derivation<Inputs, readonly Cidr[], [network: string]> = {
 /** What is free in the ranges of all classes. Each network is as large as its position allows. */
 export const freeBlocks: Derivation<Inputs, readonly Cidr[]> = {
   name: 'freeBlocks',
+  // There are several blocks for each tenant, and `concat` copies them far faster than `flatMap`.
   compute: (world) =>
-    outermost(world.derive(classRanges, '')).flatMap((supply) => world.derive(freeBlocksIn, formatCidr(supply))),
+    outermost(world.derive(classRanges, '')).reduce<readonly Cidr[]>(
+      (all, supply) => all.concat(world.derive(freeBlocksIn, formatCidr(supply))),
+      [],
+    ),
 };
 
 /** The networks from which any class takes automatic ranges. */
