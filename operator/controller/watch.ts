@@ -8,7 +8,7 @@ import type { OvsdbClient, Row } from '../../src/ovsdb/index.ts';
 import type { Line } from '../../src/reconcile/line.ts';
 import { readStamp } from '../../src/reconcile/ownership.ts';
 import { bfdSessionKey } from '../../src/topology/gateways/next-hops.ts';
-import { feedDatapaths } from './databases/datapaths.ts';
+import { type FeedTarget, feedDatapaths } from './databases/datapaths.ts';
 import { databaseFacts, northdVersion } from './databases/northbound-facts.ts';
 
 /** Kinds whose objects hold addresses. */
@@ -189,8 +189,8 @@ const portColumns: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Puts facts of the northbound database into the store: its ports by name, and whether it answers. */
-export function feedDatabase(database: OvsdbClient, line: Line<Inputs>, installation: string): void {
-  feedDatapaths(database, line, installation);
+export function feedDatabase(database: OvsdbClient, { line, store }: FeedTarget, installation: string): void {
+  feedDatapaths(database, { line, store }, installation);
   database.replica.on('changes', (changes) => {
     for (const change of changes) {
       const columns = portColumns[change.table];

@@ -1,32 +1,61 @@
-/** Feeds the logical switches and routers, and their tunnel keys, into the store. Both have the UUID of the northbound row as their key. */
+/**
+ * Feeds the logical switches and routers, and their tunnel keys, into the store while any node uses VXLAN, whose keys can run out. Both kinds have
+ * the UUID of the northbound row as their key.
+ */
 import type { Inputs } from '../../../src/model/facts.ts';
-import type { OvsdbClient } from '../../../src/ovsdb/index.ts';
+import type { OvsdbClient, Row } from '../../../src/ovsdb/index.ts';
 import type { Line } from '../../../src/reconcile/line.ts';
 import { readStamp } from '../../../src/reconcile/ownership.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { usesVxlan } from '../../../src/topology/subnets/subnets.ts';
+
+/** A line and its store. */
+export interface FeedTarget {
+  readonly line: Line<Inputs>;
+  readonly store: Store<Inputs>;
+}
 
 /** Follows OVN_Northbound. The rows of other programs count too, because they take keys from the same range. */
-export function feedDatapaths(northbound: OvsdbClient, line: Line<Inputs>, installation: string): void {
-  northbound.replica.on('changes', (changes) => {
-    for (const change of changes) {
-      const { table, kind, row } = change;
-      if (table !== 'Logical_Switch' && table !== 'Logical_Router') continue;
-      if (change.kind === 'modify' && !change.columns.includes('external_ids')) continue;
-      if (kind === 'delete') line.remove('Datapath', String(row._uuid));
-      else line.put('Datapath', String(row._uuid), { owner: readStamp(row.external_ids, installation)?.owner });
-    }
-  });
+export function feedDatapaths(northbound: OvsdbClient, target: FeedTarget, installation: string): void {
+  feedWithVxlan(northbound, target, 'Datapath', ['Logical_Switch', 'Logical_Router'], (row) => [
+    [row._uuid, { owner: readStamp(row.external_ids, installation)?.owner }],
+  ]);
 }
 
 /** Follows OVN_Southbound, where ovn-northd writes a `Datapath_Binding` only for what has got a key. */
-export function feedDatapathKeys(southbound: OvsdbClient, line: Line<Inputs>): void {
-  southbound.replica.on('changes', (changes) => {
-    const bindings = changes.flatMap(({ table, kind, row }) => {
-      const ids = table === 'Datapath_Binding' && row.external_ids instanceof Map ? row.external_ids : undefined;
-      const uuid = ids?.get('logical-switch') ?? ids?.get('logical-router');
-      return uuid === undefined ? [] : [{ kind, uuid: String(uuid), key: Number(row.tunnel_key) }];
+export function feedDatapathKeys(southbound: OvsdbClient, target: FeedTarget): void {
+  feedWithVxlan(southbound, target, 'DatapathKey', ['Datapath_Binding'], ({ external_ids: ids, tunnel_key }) => {
+    const uuid = ids instanceof Map ? (ids.get('logical-switch') ?? ids.get('logical-router')) : undefined;
+    return uuid === undefined ? [] : [[String(uuid), Number(tunnel_key)]];
+  });
+}
+
+function feedWithVxlan<K extends 'Datapath' | 'DatapathKey'>(
+  { replica }: OvsdbClient,
+  { line, store }: FeedTarget,
+  kind: K,
+  tables: readonly string[],
+  entriesOf: (row: Row) => readonly (readonly [key: string, facts: Inputs[K]])[],
+): void {
+  let isFeeding = false;
+  const put = (rows: Iterable<Row>): void => {
+    for (const [key, facts] of [...rows].flatMap(entriesOf)) line.putNow(kind, key, facts);
+  };
+  // This runs before the stages, so that no report sees VXLAN without the rows.
+  line.afterDrain(() => {
+    if (isFeeding === store.world.derive(usesVxlan, '')) return;
+    isFeeding = !isFeeding;
+    if (isFeeding) for (const table of tables) put(replica.table(table).rows());
+    else for (const key of [...store.keys(kind)]) line.removeNow(kind, key);
+  });
+  replica.on('changes', (changes) => {
+    const own = isFeeding ? changes.filter(({ table }) => tables.includes(table)) : [];
+    if (own.length === 0) return;
+    line.submit(() => {
+      // A binding may be replaced by another for the same switch or router.
+      for (const [key] of own.flatMap((each) => (each.kind === 'delete' ? entriesOf(each.row) : [])))
+        line.removeNow(kind, key);
+      put(own.flatMap((each) => (each.kind === 'delete' ? [] : [each.row])));
     });
-    // A row may be replaced by another for the same switch or router.
-    for (const { kind, uuid } of bindings) if (kind === 'delete') line.remove('DatapathKey', uuid);
-    for (const { kind, uuid, key } of bindings) if (kind !== 'delete') line.put('DatapathKey', uuid, key);
   });
 }

@@ -10,7 +10,7 @@ import { OvsdbClient, type OvsdbClientOptions, type Row } from '../../../src/ovs
 import type { Line } from '../../../src/reconcile/line.ts';
 import { type SouthboundTables, southboundDatabase } from '../../../src/southbound/tables.ts';
 import { BorderClaims } from '../clusters/border-claims.ts';
-import { feedDatapathKeys } from './datapaths.ts';
+import { type FeedTarget, feedDatapathKeys } from './datapaths.ts';
 
 /** `Port_Binding.logical_port` of a gateway's router port is `cr-` and the `Logical_Router_Port.name`. */
 const PREFIX = 'cr-';
@@ -60,9 +60,9 @@ export function southboundClient({
  * Puts the chassis of each gateway into the store. The last state stays while the database does not answer. Until
  * the first answer, the schema in its facts is empty.
  */
-export function feedSouthbound(database: OvsdbClient, line: Line<Inputs>): void {
+export function feedSouthbound(database: OvsdbClient, { line, store }: FeedTarget): void {
   feedVirtualPorts(database, line);
-  feedDatapathKeys(database, line);
+  feedDatapathKeys(database, { line, store });
   const told = new Set<string>();
   const claims = new BorderClaims((port, facts) => line.put('GatewayPort', port, facts));
   const tell = (row: Row) => {

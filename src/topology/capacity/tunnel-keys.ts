@@ -18,14 +18,15 @@ const limit = `With VXLAN tunnels on any node, OVN can have ${withCommas(mostVxl
 
 /** The finding if a switch or router of an owner has no key that VXLAN can carry. */
 export function missingTunnelKey(world: World<Inputs>, owner: string): Finding | undefined {
+  if (!world.derive(usesVxlan, '')) return undefined;
   const keys = world.list(datapathsOfOwner, owner).map((uuid) => world.get('DatapathKey', uuid));
   // ovn-northd keeps the keys that it gave out while the nodes used Geneve.
-  if (keys.some((key) => key !== undefined && key > mostVxlanDatapaths) && world.derive(usesVxlan, ''))
+  if (keys.some((key) => key !== undefined && key > mostVxlanDatapaths))
     return {
       reason: 'LimitReached',
       message: `${limit}. This object got one beyond that number while all nodes used Geneve, so its traffic between nodes fails. ${useGeneve}, or create the object again.`,
     };
-  if (!keys.includes(undefined) || !world.derive(usesVxlan, '')) return undefined;
+  if (!keys.includes(undefined)) return undefined;
   // Only an owner without a key reads the count, which changes with every tenant.
   const used = world.count(keyedDatapaths, '');
   if (used >= mostVxlanDatapaths)

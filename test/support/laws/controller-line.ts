@@ -130,7 +130,7 @@ export class ControllerLine {
       for (const operation of operations) if (operation.op !== 'wait') this.sent.push(operation);
       await options.intercept?.(operations);
     };
-    feedDatabase(this.database, this.line, this.#installation);
+    feedDatabase(this.database, this, this.#installation);
     this.line.afterDrain(() => {
       for (const look of [...this.#waiting]) look();
     });

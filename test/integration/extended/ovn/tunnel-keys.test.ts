@@ -26,7 +26,7 @@ describe('the tunnel keys of VXLAN', function () {
     await central.tool('ovn-sbctl', [`--db=${northd.endpoint}`, 'chassis-add', 'n1', 'vxlan', '192.0.2.1']);
     life = new ControllerLine({ endpoint: bed.endpoint });
     southbound = southboundClient({ endpoints: [northd.endpoint], tls: undefined, log: silentLog })!;
-    feedSouthbound(southbound, life.line);
+    feedSouthbound(southbound, life);
     southbound.start();
     life.put(config({ encapsulation: 'VXLAN' }), vpc('a'), subnet('first', 'a', ['10.1.0.0/24']));
     await Promise.all([life.start(), southbound.synced()]);
@@ -52,6 +52,17 @@ describe('the tunnel keys of VXLAN', function () {
     const find = ['--bare', '--columns=tunnel_key', 'find', 'Datapath_Binding', `external_ids:name="${name}"`];
     return (await central.tool('ovn-sbctl', [`--db=${northd.endpoint}`, ...find])).trim() !== '';
   }
+
+  it('are in the store only while a node uses VXLAN', async () => {
+    for (const [encapsulation, count] of [
+      ['Geneve', 0],
+      ['VXLAN', 3],
+    ] as const) {
+      life.put(config({ encapsulation }));
+      assert.deepEqual(await reasons('Subnet/first'), ['Ready']);
+      for (const kind of ['Datapath', 'DatapathKey'] as const) assert.equal([...life.store.keys(kind)].length, count);
+    }
+  });
 
   it('suffice for 4,095 switches and routers of all programs, and an object without one is not Ready', async () => {
     const objects = ['NetworkConfig/default', 'Vpc/a', 'Subnet/first'];
