@@ -16,6 +16,9 @@ import { answeringPodsOf, floatingPodsOf, groupName, ipOf, type Northbound, rout
 export const egressGroupOf = (northbound: Northbound, egress: string): Uuid =>
   uuidOf(northbound, 'Port_Group', `Egress/${egress}`);
 
+/** The key of a Vpc's address set with the aliases of one node's clients. */
+export const aliasSetKey = (node: string, family: Family): string => `services/aliases/${node}/${family}`;
+
 /**
  * The rows of an object's rules.
  * @param only a match that the packets must meet too
@@ -68,6 +71,8 @@ function setName(context: Northbound, set: AddressSet, family: Family): string {
       return ofPorts(answeringPodsOf(context, set.of, set.protocol, set.port));
     case 'hybridPeers':
       return `$${groupName(peerRangesSetOf(context, set.of))}`;
+    case 'clientAliases':
+      return `$${groupName(uuidOf(context, 'Address_Set', `Vpc/${set.of}`, aliasSetKey(set.node, family)))}`;
     case 'nodes':
       return `$${groupName(uuidOf(context, 'Address_Set', `Subnet/${set.of}`, `nodes/${family}`))}`;
   }

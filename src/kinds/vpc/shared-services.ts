@@ -4,9 +4,9 @@ import type { Inputs } from '../../model/facts.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import { entriesFor, entriesOf } from '../../model/service-entries.ts';
 import { bothFamilies } from '../../net/address.ts';
-import { isWithin } from '../../net/cidr.ts';
-import { clientAliasRanges, sharedRelayAddresses } from '../../net/internal-ranges.ts';
+import { sharedRelayAddresses } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
+import { aliasSetKey } from '../../northbound/egress-table.ts';
 import { aclPriorities } from '../../northbound/priorities.ts';
 import { groupName, ipOf, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
 import { toRelayPorts } from '../../northbound/shared-service-matches.ts';
@@ -14,9 +14,9 @@ import type { Uuid } from '../../ovsdb/index.ts';
 import type { Row } from '../../reconcile/output.ts';
 import { stampName } from '../../reconcile/ownership.ts';
 import type { World } from '../../store/store.ts';
-import { serviceLinkPorts } from '../../topology/node-links/service-links.ts';
+import { contestedClients } from '../../topology/egress-table/shared-client-rules.ts';
 import { clientSelectorsOf, selectedClients } from '../../topology/node-links/shared-clients.ts';
-import { clientsOfVpc, sharedRelays } from '../../topology/services/shared-services.ts';
+import { sharedRelays } from '../../topology/services/shared-services.ts';
 
 /** The rows of a Vpc that can share Services. */
 export function sharingRows(
@@ -29,6 +29,7 @@ export function sharingRows(
   return [
     row(context, 'Load_Balancer_Group', owner, 'relays', { name: stampName(context.installation, `${owner}/relays`) }),
     ...admissionRows(context, world, vpc, logicalSwitch),
+    ...aliasSets(context, world, vpc),
     ...aliasRoutes(context, world, vpc),
   ];
 }
@@ -62,27 +63,22 @@ function admissionRows(context: Northbound, world: World<Inputs>, vpc: string, l
   });
 }
 
-/** OVN prefers the route with the longest prefix, also one by source. If a static route could take the replies, each client needs a route of its own. */
-function aliasRoutes(context: Northbound, world: World<Inputs>, vpc: string): readonly Row[] {
-  const isContested = world
-    .get('Vpc', vpc)
-    ?.spec.staticRoutes?.some(
-      ({ destination }) =>
-        destination === undefined || bothFamilies.some((family) => isWithin(destination, clientAliasRanges[family])),
-    );
-  return (isContested ? world.derive(clientsOfVpc, vpc) : []).flatMap(({ node, family, alias }) => {
-    const nexthop = world.derive(serviceLinkPorts, vpc).get(node)?.[family];
-    if (nexthop === undefined) return [];
-    const columns = { ip_prefix: asNetwork(alias), nexthop, policy: 'dst-ip' };
-    return [
-      row(
-        context,
-        'Logical_Router_Static_Route',
-        `Vpc/${vpc}`,
-        `services/client/${alias}`,
-        columns,
-        routerOf(context, vpc),
-      ),
-    ];
+/** The address sets of `sharedClientRules`. */
+function aliasSets(context: Northbound, world: World<Inputs>, vpc: string): readonly Row[] {
+  return contestedClients(world, vpc, 'nextHops').map(({ node, family, aliases }) => {
+    const [owner, key] = [`Vpc/${vpc}`, aliasSetKey(node, family)];
+    const name = groupName(uuidOf(context, 'Address_Set', owner, key));
+    return row(context, 'Address_Set', owner, key, { name, addresses: new Set(aliases) });
   });
+}
+
+/** A blackhole drops packets before the router's policies see them, so each client needs a route with a longer prefix. */
+function aliasRoutes(context: Northbound, world: World<Inputs>, vpc: string): readonly Row[] {
+  const router = routerOf(context, vpc);
+  return contestedClients(world, vpc, 'blackhole').flatMap(({ nexthop, aliases }) =>
+    aliases.map((alias) => {
+      const columns = { ip_prefix: asNetwork(alias), nexthop, policy: 'dst-ip' };
+      return row(context, 'Logical_Router_Static_Route', `Vpc/${vpc}`, `services/client/${alias}`, columns, router);
+    }),
+  );
 }

@@ -7,6 +7,7 @@ import type { AnswerPort } from '../services/gateway-endpoints.ts';
 /** Addresses that OVN keeps in a set, so that a new member changes no rule. `of` names the object that owns the set. */
 export type AddressSet =
   | { readonly set: 'egressPods' | 'floatingPods' | 'physicalPods' | 'hybridPeers' | 'nodes'; readonly of: string }
+  | { readonly set: 'clientAliases'; readonly of: string; readonly node: string }
   | ({ readonly set: 'endpoints'; readonly of: string } & AnswerPort);
 
 /** A network in canonical text, a set, or a list of these. */

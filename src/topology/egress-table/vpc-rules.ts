@@ -12,11 +12,12 @@ import { linkNetworks, unservedCidrs } from '../services/cluster-services.ts';
 import { tenantRangesIn } from '../services/tenant-sources.ts';
 import { isMulticastJoined } from '../subnets/multicast.ts';
 import { type EgressRule, inEachFamily } from './rule.ts';
+import { sharedClientRules } from './shared-client-rules.ts';
 
-/** The rules; none if nothing can leave the Vpc. */
+/** The rules. If nothing can leave the Vpc, only the replies of its shared Services may need some. */
 export function vpcRules(world: World<Inputs>, name: string): readonly EgressRule[] {
   const vpc = world.get('Vpc', name);
-  if (!vpc || !world.derive(hasEgressPath, name)) return [];
+  if (!vpc || !world.derive(hasEgressPath, name)) return sharedClientRules(world, name);
   const isAttached = world.derive(isAttachedToNodes, name);
   const join = isAttached ? (joinNetworkOf(world, vpc)?.cidrs ?? []).map(formatCidr) : [];
   const routes = vpc.spec.staticRoutes ?? [];
@@ -53,6 +54,7 @@ export function vpcRules(world: World<Inputs>, name: string): readonly EgressRul
     ...allow('link', linkNetworks(world, name)),
     // Only a private Vpc has a service link, and only an attached one has the other rule with this key.
     ...allow('services', serviceLinkRanges(world, name)),
+    ...sharedClientRules(world, name),
   ];
 }
 

@@ -20,6 +20,8 @@ export const routerPriority = {
   nodeClients: 17_100,
   /** What crosses a VpcPeering to pods on physical networks. A static route may lead to the hosts beside them. */
   peeredPods: 17_050,
+  /** Replies to the clients of shared Services, which a static route could take. */
+  sharedClients: 17_025,
   /** What stays inside, and what the Vpc's static routes lead to. */
   local: 17_000,
   /** `NetworkConfig.spec.nodeLocalCidrs`, which pods reach through their own node. */

@@ -1,7 +1,7 @@
 // What tenants cost in OVN, counted at two sizes: the rows of the product's own translation, and the real ovn-northd's flows and full recomputations.
 import assert from 'node:assert/strict';
 import { labels } from '../../../src/api/index.ts';
-import { gatewayExternalPortName } from '../../../src/model/port-names.ts';
+import { gatewayExternalPortName, serviceLinkPortName } from '../../../src/model/port-names.ts';
 import { chosenOvnVersion } from '../../../tools/ovn-root.ts';
 import { Northd } from '../../support/bed/northd.ts';
 import { OvsdbBed } from '../../support/bed/ovsdb-server.ts';
@@ -122,6 +122,24 @@ const range = (first: number, last: number): readonly number[] =>
 
   it('need no full recomputation for a client or a server, with one tenant', () => assertIncrementalPods(0));
 
+  it('reply to shared clients despite a route by source, and need no full recomputation for a further one', async () => {
+    const route = (target: object) => apply(tenant(0, 'exposes', [{ name: 'out', source: '10.0.0.0/25', ...target }]));
+    async function assertReplyArrives(): Promise<void> {
+      const port = (await bed.rows('Logical_Router_Port')).find(({ name }) => name === 'subnet/t0/router')!;
+      const reply = `inport == "${port.name}" && eth.dst == ${port.mac} && ip4.src == 10.0.0.10 && ip4.dst == 250.244.0.21 && ip.ttl == 9`;
+      const trace = await central.tool('ovn-trace', [`--db=${northd.endpoint}`, '--minimal', 'vpc/t0', reply]);
+      assert.ok(trace.includes(`output("${serviceLinkPortName('t0', 'n1')}")`), trace);
+    }
+    const client = podOf('ingress', 'second', 'default', '10.244.0.21', 'n1');
+    await route({ nextHops: ['10.0.0.200', '10.0.0.201'] });
+    await assertIncremental('a new client', () => life.put(...client));
+    await assertReplyArrives();
+    await route({ blackhole: true });
+    await assertReplyArrives();
+    remove(client);
+    await apply(tenant(0, 'exposes'));
+  });
+
   it('cost no more for the next four than for the first four', () => assertLinear((index) => tenant(index, 'exposes')));
 
   it('cost no more for the next four Gateways on one External Subnet', () => assertLinear(gateway));
@@ -202,7 +220,7 @@ const services = {
 };
 
 /** A Vpc with a pod, egress through the nodes, a policy, and Services. */
-function tenant(index: number, exposes?: 'exposes'): readonly AnyObject[] {
+function tenant(index: number, exposes?: 'exposes', staticRoutes?: readonly object[]): readonly AnyObject[] {
   const name = `t${index}`;
   const clients = namespaceNamed('ingress');
   const from = [clients, namespaceNamed('platform'), { ipBlock: { cidr: '192.0.2.0/24' } }];
@@ -211,6 +229,7 @@ function tenant(index: number, exposes?: 'exposes'): readonly AnyObject[] {
     vpc(name, {
       platformAccess: { clients: [namespaceNamed('platform')] },
       sharedServices: [{ namespace: name, name: 'shared', ...clients }],
+      ...(staticRoutes && { staticRoutes }),
       exposedNodeSelector: { matchLabels: { role: 'edge' } },
       ...(exposes && { exposedServices: ['public', 'local'].map((each) => ({ namespace: name, name: each })) }),
     }),
