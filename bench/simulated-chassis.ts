@@ -22,7 +22,10 @@ export class SimulatedChassis {
       log: silentLog,
       // A large transaction keeps the server busy for longer than the usual probe waits.
       probeIntervalMs: 600_000,
-      tables: { Chassis: ['name', 'other_config'], Port_Binding: ['logical_port', 'requested_chassis', 'chassis'] },
+      tables: {
+        Chassis: ['name', 'other_config'],
+        Port_Binding: ['logical_port', 'requested_chassis', 'chassis', 'up'],
+      },
     });
     this.southbound.replica.on('changes', (changes) =>
       this.#claim(changes.flatMap(({ kind, row }) => (kind === 'delete' ? [] : row))),

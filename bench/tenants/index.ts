@@ -1,7 +1,7 @@
 // Item `tenants`: what a change costs beside many small tenants. Each size gets a cluster of its own.
 import { builtRelease } from '../../test/support/bed/release.ts';
 import { type Finding, type Goal, median } from '../measurement.ts';
-import { size, sizeList, step } from '../runner.ts';
+import { rounded, size, sizeList, step } from '../runner.ts';
 import { ovsdbVersions } from '../versions.ts';
 import { type ChangeCost, told } from './meter.ts';
 import { Scene } from './scene.ts';
@@ -154,6 +154,7 @@ function atLargest({
     value,
     ceiling: { what: 'in a quiet cluster', value: waits.alone },
   });
+  const slowest = pods.reduce((a, b) => (b.reply > a.reply ? b : a));
   return [
     recomputations('a new claim', changes['a new tenant'], 1),
     { ...recomputations('a new node', node, 1), note: `CPU ms: ${told(node.cpuMs)}.` },
@@ -165,12 +166,12 @@ function atLargest({
       value: cpuOf(cost, 'ovn-northd'),
       ceiling: { what: 'one claim', value: cpuOf(changes['a new tenant'], 'ovn-northd') },
       ...ratio(5),
-      note: `${cost.recomputations} full recomputations. It includes the work for ${pods.length} pods.`,
+      note: `${cost.recomputations} full recomputations. It includes the work for ${pods.length} pods. The claims were Ready after ${rounded(cost.seconds)} s. CPU ms: ${told(cost.cpuMs)}.`,
     },
     wait('behind a new tenant', waits.behindTenant),
     wait('behind the check of ovn-northd', waits.behindCheck),
-    wait('during that burst (median)', median(pods)),
-    wait('during that burst (longest)', Math.max(...pods)),
+    wait('during that burst (median)', median(pods.map(({ reply }) => reply))),
+    { ...wait('during that burst (longest)', slowest.reply), note: `Seconds since its request: ${told(slowest)}.` },
     {
       what: `Time without a controller after its leader is killed, beyond the Lease, ${beside}`,
       unit: 's',

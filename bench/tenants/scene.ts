@@ -1,6 +1,7 @@
 // The programs of a cluster with many tenants: API server, controller, databases and ovn-northd, two real nodes, and many simulated ones.
 import { join } from 'node:path';
 import { controllerMemory } from '../../operator/install/programs.ts';
+import { KubeClient, loadConnection } from '../../src/kube/index.ts';
 import { silentLog } from '../../src/log.ts';
 import { OvsdbClient } from '../../src/ovsdb/index.ts';
 import { Bed } from '../../test/support/bed/bed.ts';
@@ -17,6 +18,7 @@ import { benchEtcd } from '../versions.ts';
 import { copyTenants } from './copies.ts';
 import { type ByProgram, Meter } from './meter.ts';
 import { Objects, until } from './objects.ts';
+import { PodTimelines } from './pod-timeline.ts';
 import { podNames } from './tenant.ts';
 
 /** The real node that runs Gateways and serves exposed Services. */
@@ -31,6 +33,7 @@ export class Scene {
   readonly chassis: SimulatedChassis;
   readonly objects: Objects;
   readonly meter: Meter;
+  readonly timelines: PodTimelines;
   readonly #northbound: OvsdbClient;
   readonly #agents = new Map<string, Program>();
   readonly #attachers = new Map<string, Attacher>();
@@ -38,7 +41,7 @@ export class Scene {
   #controller: Program | undefined;
   #controllers = 0;
 
-  private constructor(bed: Bed) {
+  private constructor(bed: Bed, client: KubeClient) {
     this.bed = bed;
     this.chassis = new SimulatedChassis(bed.southbound.unix);
     this.objects = new Objects(bed.kube.api, this.chassis);
@@ -51,19 +54,23 @@ export class Scene {
       endpoints: [bed.northbound.unix],
       log: silentLog,
       probeIntervalMs: 600_000,
-      tables: { Logical_Router: ['name'], Logical_Switch_Port: ['type'] },
+      tables: { Logical_Router: ['name'], Logical_Switch_Port: ['name', 'type'] },
     });
+    this.timelines = new PodTimelines(client, worker, this.#northbound, this.chassis.southbound);
   }
 
   /** Runs some work in a new cluster that has no tenants yet. */
   static async with<T>(nodes: number, work: (scene: Scene) => Promise<T>): Promise<T> {
     const options = { nodes: 2, kubernetes: true, external: true, etcd: await benchEtcd(), memoryLimit: '4GiB' };
-    const scene = new Scene(await Bed.up(options));
+    const bed = await Bed.up(options);
+    const client = new KubeClient(await loadConnection({ kubeconfig: bed.kube.server.kubeconfig }));
+    const scene = new Scene(bed, client);
     try {
       await scene.#install(nodes);
       return await work(scene);
     } finally {
-      await Promise.all([scene.#northbound.stop(), scene.chassis.southbound.stop()]);
+      await Promise.all([scene.#northbound.stop(), scene.chassis.southbound.stop(), scene.timelines.ips.stop()]);
+      client.close();
       await scene.bed.down();
     }
   }
@@ -158,6 +165,7 @@ export class Scene {
     for (const client of [this.#northbound, chassis.southbound]) client.start();
     await Promise.all([bed.kube.install(), this.#useBundledNorthd()]);
     await objects.configure();
+    this.timelines.ips.start();
     const indexes = upTo(nodes, (index) => index);
     await eachOf(indexes, 16, () => objects.addNode());
     await this.startController();

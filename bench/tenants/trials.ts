@@ -11,6 +11,7 @@ import { rounded, step } from '../runner.ts';
 import { simulatedNode } from '../simulated-chassis.ts';
 import { type ByProgram, type ChangeCost, told } from './meter.ts';
 import { until } from './objects.ts';
+import type { Timeline } from './pod-timeline.ts';
 import { edge, type Scene, worker } from './scene.ts';
 import { claim, tenantName } from './tenant.ts';
 
@@ -139,28 +140,28 @@ export class Trials {
   async waits(): Promise<Waits> {
     const { objects, bed, meter } = this.#scene;
     await meter.rest();
-    const alone = await this.#residentPod();
+    const { reply: alone } = await this.#residentPod();
     await this.#pause();
     const { routers } = this.#scene;
     const tenant = objects.addNetwork(this.#nextNew++);
     await until('the tenant has its router', () => this.#scene.routers > routers);
-    const behindTenant = await this.#residentPod();
+    const { reply: behindTenant } = await this.#residentPod();
     await tenant;
     await meter.rest();
     // The controller's check of ovn-northd starts its computation in this way.
     await bed.nbctl('remove', 'NB_Global', '.', 'options', 'max_tunid');
-    const waits = { alone, behindTenant, behindCheck: await this.#residentPod() };
+    const waits = { alone, behindTenant, behindCheck: (await this.#residentPod()).reply };
     step(`seconds until a pod answers: ${told(waits)}`);
     return waits;
   }
 
-  /** Many claims within a short time, while pods of an older tenant start one after the other. Their seconds are a result too. */
-  async burst(): Promise<{ readonly cost: ChangeCost; readonly pods: readonly number[] }> {
+  /** Many claims within a short time, while pods of an older tenant start one after the other. Their timelines are a result too. */
+  async burst(): Promise<{ readonly cost: ChangeCost; readonly pods: readonly Timeline[] }> {
     const { objects, meter } = this.#scene;
     const tenants = upTo(burst.claims, () => this.#nextNew++);
     await eachOf(tenants, 8, (tenant) => objects.addNamespace(tenant));
     await this.#pause();
-    const pods: number[] = [];
+    const pods: Timeline[] = [];
     const cost = await meter.of(async () => {
       let isOver = false;
       const claims = async (): Promise<void> => {
@@ -174,7 +175,6 @@ export class Trials {
       };
       await Promise.all([claims().finally(() => (isOver = true)), start()]);
     });
-    step(`seconds until a pod answers during the burst: ${pods.map(rounded).join(', ')}`);
     return { cost: report(`${burst.claims} claims`, cost), pods };
   }
 
@@ -223,15 +223,17 @@ export class Trials {
     return tenantName(this.#nextOld--);
   }
 
-  async #residentPod(): Promise<number> {
-    const started = performance.now();
-    await this.#answeredPod(tenantName(1), this.#server!);
-    return (performance.now() - started) / 1000;
+  #residentPod(): Promise<Timeline> {
+    return this.#answeredPod(tenantName(1), this.#server!);
   }
 
-  async #answeredPod(namespace: string, server: AttachedPod | Promise<AttachedPod>): Promise<void> {
-    const [{ netns }, { address }] = await Promise.all([this.#scene.attacher(worker).attach(namespace), server]);
+  async #answeredPod(namespace: string, server: AttachedPod | Promise<AttachedPod>): Promise<Timeline> {
+    const [pod, { address }] = await Promise.all([this.#scene.attacher(worker).attach(namespace), server]);
+    const { netns } = pod;
     await run('ping', ['-n', '-q', '-i', '0.01', '-c', '1', '-w', '120', address], { netns, timeout: 130_000 });
+    const timeline = this.#scene.timelines.of(pod, performance.now());
+    step(`seconds of a pod: ${told(timeline)}`);
+    return timeline;
   }
 }
 
