@@ -4,10 +4,16 @@
  */
 import type { Change } from './diff.ts';
 import type { Owner } from './output.ts';
-import { withoutBlocked } from './plan.ts';
+import { units, withoutBlocked } from './plan.ts';
 
 /** After a batch the consumer is left alone for so many times as long as it needed, but at most for so long. */
 const PAUSE = { factor: 2, mostMs: 10_000 } as const;
+
+/** A batch that has no confirmation counts as finished after so many times the usual duration. */
+const OVERDUE_FACTOR = 4;
+
+/** The most collected owners in one batch. Urgent changes wait while the consumer works on it, and at this size that takes about twice as long as for one. */
+export const mostOwnersInBatch = 160;
 
 /** Milliseconds for which an owner waits for the objects that belong with it. The API server may refuse one of them. */
 const INCOMPLETE_MS = 5000;
@@ -41,6 +47,7 @@ export class Batches {
   /** When each collected owner was first seen. */
   #seenAt: ReadonlyMap<Owner, number> = new Map();
   #writtenAt = Number.NEGATIVE_INFINITY;
+  #confirmedAt = Number.NEGATIVE_INFINITY;
   /** The batch that is being timed, by one of its owners. */
   #timed: { readonly owner: Owner; readonly writtenAt: number } | undefined;
   /** Milliseconds that the consumer needed for the last two batches. */
@@ -73,7 +80,11 @@ export class Batches {
     const incomplete = [...this.#seenAt].filter(
       ([owner, at]) => now < at + INCOMPLETE_MS && batching.isIncomplete(owner),
     );
-    const { changes, blocked } = withoutBlocked(all, new Set(incomplete.map(([owner]) => owner)));
+    const complete = withoutBlocked(all, new Set(incomplete.map(([owner]) => owner)));
+    const { changes, blocked } = withoutBlocked(
+      all,
+      new Set([...complete.blocked.keys(), ...this.#surplus(complete.changes)]),
+    );
     return {
       changes,
       isBatch: collected.some((owner) => !blocked.has(owner)),
@@ -92,13 +103,28 @@ export class Batches {
   /** Notes how long the consumer needed for a batch, once it has confirmed it. */
   noteConfirmation(isConfirmed: (owner: Owner) => boolean): void {
     if (!this.#timed || !isConfirmed(this.#timed.owner)) return;
-    this.#durations = [...this.#durations.slice(-1), performance.now() - this.#timed.writtenAt];
+    this.#confirmedAt = performance.now();
+    this.#durations = [...this.#durations.slice(-1), this.#confirmedAt - this.#timed.writtenAt];
     this.#timed = undefined;
+  }
+
+  /** The collected owners that do not fit into one batch. Those that fit need none of them. */
+  #surplus(changes: readonly Change[]): readonly Owner[] {
+    let count = 0;
+    return units(changes).flatMap(({ owners }) => {
+      const collected = owners.filter((owner) => this.#seenAt.has(owner));
+      if (count >= mostOwnersInBatch) return collected;
+      count += collected.length;
+      return [];
+    });
   }
 
   /** It takes the shorter of two durations, because one long one may be due to a restart of the consumer. */
   get #pauseEnd(): number {
     const duration = this.#durations.length === 0 ? 0 : Math.min(...this.#durations);
-    return this.#writtenAt + duration + Math.min(PAUSE.factor * duration, PAUSE.mostMs);
+    const finishedAt = this.#timed
+      ? this.#writtenAt + OVERDUE_FACTOR * duration
+      : Math.max(this.#writtenAt + duration, this.#confirmedAt);
+    return finishedAt + Math.min(PAUSE.factor * duration, PAUSE.mostMs);
   }
 }

@@ -1,6 +1,6 @@
 // When new networks are written, in simulated time.
 import assert from 'node:assert/strict';
-import { Batches } from '../../../src/reconcile/batches.ts';
+import { Batches, mostOwnersInBatch } from '../../../src/reconcile/batches.ts';
 import type { Change } from '../../../src/reconcile/diff.ts';
 import { Time } from '../../support/simulation/time.ts';
 
@@ -42,6 +42,30 @@ describe('batches', () => {
       assert.equal(during.heldUntil! - performance.now(), 2000);
       await time.sleep(2000);
       assert.deepEqual(batches.choose(waiting, true).changes, waiting);
+    }));
+
+  it('begin the pause only when the consumer has finished a slow batch', () =>
+    simulated(async (batches, time) => {
+      await write(batches, time, 'a', 1000);
+      await time.sleep(2000);
+      batches.noteWritten(batches.choose(network('b'), true).changes);
+      await time.sleep(3500);
+      assert.ok(!batches.choose(network('c'), true).isBatch);
+      batches.noteConfirmation(() => true);
+      assert.ok(!batches.choose(network('c'), true).isBatch);
+      await time.sleep(2000);
+      assert.ok(batches.choose(network('c'), true).isBatch);
+    }));
+
+  it('have a limited size, which includes the networks that the others need', () =>
+    simulated(async (batches) => {
+      const children = Array.from({ length: mostOwnersInBatch }, (_, index) => ({
+        ...insert(`Net/${index}`, 'Switch'),
+        named: ['Net/parent'],
+      }));
+      const { changes, held } = batches.choose([...children, ...network('parent'), ...pod('old', 'a')], false);
+      assert.deepEqual([...held], [children.at(-1)!.owner]);
+      assert.equal(owners(changes).length, mostOwnersInBatch + 1);
     }));
 
   it('let pods go first, once in a pass', () =>
