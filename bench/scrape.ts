@@ -1,4 +1,5 @@
 // Item `scrape`: the CPU time that Prometheus costs the leading controller of many tenants.
+import { setTimeout as delay } from 'node:timers/promises';
 import { controllerMemory } from '../operator/install/programs.ts';
 import { Bed } from '../test/support/bed/bed.ts';
 import type { Program } from '../test/support/bed/program.ts';
@@ -9,7 +10,7 @@ import { SimulatedChassis } from './simulated-chassis.ts';
 import { copyTenants } from './tenants/copies.ts';
 import { Meter } from './tenants/meter.ts';
 import { Objects, until } from './tenants/objects.ts';
-import { podNames } from './tenants/tenant.ts';
+import { apps, podNames } from './tenants/tenant.ts';
 import { benchEtcd, nodeVersion } from './versions.ts';
 
 const NODES = 10;
@@ -23,6 +24,9 @@ async function fill(bed: Bed, chassis: SimulatedChassis, tenants: number): Promi
   const start = async () => (await bed.startController({ args })).ready(900);
   await bed.kube.install();
   await objects.configure();
+  // The simulated nodes copy the settings of an existing chassis.
+  await bed.sbctl('chassis-add', 'model', 'geneve', '192.0.2.1');
+  await until('that chassis is known', () => chassis.southbound.replica.table('Chassis').size > 0);
   await chassis.register(await Promise.all(upTo(NODES, () => objects.addNode())));
   const first = await start();
   await objects.addNetwork(0);
@@ -31,10 +35,21 @@ async function fill(bed: Bed, chassis: SimulatedChassis, tenants: number): Promi
   await first.stop();
   step(`copying a tenant to ${tenants}`);
   await copyTenants(bed.kube, tenants, NODES);
-  const leader = await start();
-  step('their ports');
+  // To save time, ovn-northd sees all rows at once. A new leader inserts none until ovn-northd has answered it.
+  const count = async (table: string) =>
+    (await bed.nbctl('--format=csv', '--columns=name', 'list', table)).split('\n').length;
+  const [routers, ports] = [await count('Logical_Router'), await count('Logical_Switch_Port')];
+  const writer = await start();
+  await until('the first rows come', async () => (await count('Logical_Router')) > routers);
+  bed.central.daemon('ovn-northd').signal('SIGSTOP');
+  // Besides those of its pods, a tenant has a port for each Subnet and two for its node link.
+  const wanted = ports + (tenants - 1) * (podNames.length + apps.length + 2);
+  await until('all rows come', () => delay(3000).then(async () => (await count('Logical_Switch_Port')) >= wanted));
+  await writer.stop(120_000);
+  bed.central.daemon('ovn-northd').signal('SIGCONT');
+  step('their flows');
   await until('all ports are bound', () => chassis.bound('t') >= tenants * podNames.length);
-  return leader;
+  return start();
 }
 
 /** The item. */

@@ -24,13 +24,14 @@ const wanted = [...Object.values(trafficCounters), meteringGauge, ...nodeTables.
 
 /** Prints the wanted series, and then the node's time, which the delays of the API server do not falsify. */
 const script = `
-process.on('uncaughtException', (error) => { console.log(error.message); process.exit(1); });
+const fail = (error) => { console.log(error.message); process.exit(1); };
+process.on('uncaughtException', fail);
 http.get('http://127.0.0.1:${healthPorts.agent}/metrics', { signal: AbortSignal.timeout(10000) }, async (answer) => {
   const seconds = Number(process.hrtime.bigint()) / 1e9;
   if (answer.statusCode !== 200) throw new Error('the agent answers with status ' + answer.statusCode);
   const lines = (await answer.setEncoding('utf8').toArray()).join('').split('\\n');
   console.log([...lines.filter((line) => /^(${wanted.join('|')})/.test(line)), 'seconds ' + seconds].join('\\n'));
-});`;
+}).on('error', fail);`;
 
 /** A node whose figures are missing. */
 export interface UnreadNode {
@@ -123,7 +124,7 @@ function readThrough(
       return { node, first, last: await scrape() };
     } catch (error) {
       signal.throwIfAborted();
-      return { node, cause: `pod ${pod} was not read: ${(error as Error).message}` };
+      return { node, cause: `its agent was not read from pod ${pod}: ${(error as Error).message}` };
     }
   };
   return Promise.all([...new Set([...nodes, ...podOn.keys()])].map(read));

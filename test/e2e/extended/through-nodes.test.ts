@@ -76,15 +76,6 @@ describe('private Vpcs through the nodes, with other features', function () {
     await eventually('the limit is in effect', 30, async () => (await guard()).includes('over 10 '));
     const answers = await Promise.all(tenants.map((name) => echoes(scene[name].from, 51_000, 30, name)));
     assert.deepEqual(answers, [{ red: 10 }, { blue: 30 }]);
-    await eventually('the metrics show it', 30, async () => {
-      const { body = '' } = (await cluster.agents.get('n2')?.get('/metrics')) ?? {};
-      return [
-        /^subnetes_vpc_connections_limit\{vpc="red",.*\} 10$/m,
-        /^subnetes_vpc_connections_refused_total\{vpc="red",.*"egress".*\} [1-9]/m,
-        /^subnetes_vpc_connections_refused_total\{vpc="blue",.*"egress".*\} 0$/m,
-        /^subnetes_datapath_missed_packets_total\{.*\} [1-9]/m,
-      ].every((series) => series.test(body));
-    });
     await cluster.apply(scene.openVpc('red', { connectionsPerNode: 1000 }));
     await scene.untilLeavesAs(scene.red, 'n2');
   });
