@@ -372,7 +372,7 @@ groups:
           runbook: operator/monitoring/README.md#subnetespodnearconnectionlimit
           runbook_url: "{{ $externalURL }}/alerts?search=SubnetesPodNearConnectionLimit"
       - alert: SubnetesVpcConnectionsRefused
-        expr: sum by (vpc, tenant, direction) (increase(subnetes_vpc_connections_refused_total[5m])) > 0
+        expr: sum by (vpc, tenant, direction) (increase(subnetes_vpc_connections_refused_total[10m])) > 0
         for: 1m
         labels:
           severity: warning

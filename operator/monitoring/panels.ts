@@ -224,6 +224,6 @@ export const healthPanels: readonly Panel[] = [
     title: 'Connections that nodes refuse',
     description: 'First packets beyond connectionsPerNode of a Vpc.',
     unit: 'pps',
-    queries: largest('rate(subnetes_vpc_connections_refused_total[5m])'),
+    queries: largest('rate(subnetes_vpc_connections_refused_total[10m])'),
   },
 ];

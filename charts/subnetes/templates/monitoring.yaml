@@ -413,7 +413,7 @@ spec:
             runbook: operator/monitoring/README.md#subnetespodnearconnectionlimit
             runbook_url: {{ with .Values.metrics.runbookUrl }}{{ printf "%s#subnetespodnearconnectionlimit" . | quote }}{{ else }}"{{ "{{" }} $externalURL }}/alerts?search=SubnetesPodNearConnectionLimit"{{ end }}
         - alert: SubnetesVpcConnectionsRefused
-          expr: sum by (vpc, tenant, direction) (increase(subnetes_vpc_connections_refused_total[5m])) > 0
+          expr: sum by (vpc, tenant, direction) (increase(subnetes_vpc_connections_refused_total[10m])) > 0
           for: 1m
           labels:
             severity: warning

@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 /** A reading serves for this multiple of its own duration, so it takes at most 0.2 % of the time. */
 const REUSE_FACTOR = 500;
 /** That ends here, so that one slow answer does not hide the counters for long. */
-const MAX_REUSE_MS = 120_000;
+const MAX_REUSE_MS = 300_000;
 /** A scrape waits this long, and then takes the previous reading. */
 const MAX_WAIT_MS = 1000;
 

@@ -136,7 +136,7 @@ export const capacityAlerts: readonly Alert[] = [
   {
     name: 'SubnetesVpcConnectionsRefused',
     severity: 'warning',
-    query: 'sum by (vpc, tenant, direction) (increase(subnetes_vpc_connections_refused_total[5m])) > 0',
+    query: 'sum by (vpc, tenant, direction) (increase(subnetes_vpc_connections_refused_total[10m])) > 0',
     for: '1m',
     summary: 'Nodes refuse {{ $labels.direction }} connections of Vpc {{ $labels.vpc }}',
     cause: 'The Vpc has as many connections through one node as its `connectionsPerNode` permits.',
