@@ -14,17 +14,9 @@ import { hairpinAddresses } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import { egressTableRows } from '../../northbound/egress-table.ts';
 import { floatingMeteringRows } from '../../northbound/metering.ts';
+import { balancerForPods } from '../../northbound/peered-balancers.ts';
 import { floatingSides, rateRows } from '../../northbound/qos/outside-rates.ts';
-import {
-  floatingPodsOf,
-  gatewayRouterOf,
-  ipOf,
-  loadBalancerGroupOf,
-  map,
-  type Northbound,
-  row,
-  uuidOf,
-} from '../../northbound/rows.ts';
+import { floatingPodsOf, gatewayRouterOf, ipOf, map, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, portOf } from '../../topology/addressing/ip.ts';
@@ -93,12 +85,9 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
       ],
       contributions: [
         // Pods of peered Vpcs need it too: answers to them never pass the Gateway.
-        ...[vpc, ...peersThatReach(world, vpc, translations)].map((each) => ({
-          table: 'Load_Balancer_Group',
-          row: loadBalancerGroupOf(context, each),
-          column: 'load_balancer',
-          element: balancer.uuid,
-        })),
+        ...[vpc, ...peersThatReach(world, vpc, translations)].flatMap((each) =>
+          balancerForPods(context, world, balancer.uuid, each, vpc),
+        ),
         // The Gateway's rules for its group take both families.
         ...(floating.isPartial ? [] : [membership]),
       ],

@@ -14,6 +14,7 @@ import { podSwitchName, routerPortName, switchPortName } from '../../northbound/
 import { switchesOf } from '../../northbound/nodes.ts';
 import { observed, undecidedRows } from '../../northbound/observed.ts';
 import { checkedMtuIn, sizeCheck } from '../../northbound/path-mtu.ts';
+import { peeredGroupRows } from '../../northbound/peered-balancers.ts';
 import { physicalPodSwitchOf, physicalPodsOf } from '../../northbound/pod-switch.ts';
 import { type AclPriority, aclPriorities } from '../../northbound/priorities.ts';
 import {
@@ -72,16 +73,19 @@ export function physicalPodRows(
     addresses: new Set(['router']),
     options: map({ 'router-port': routerPortName(name) }),
   };
+  const vpcGroups = routesToAllNodes(world, subnet, vpc)
+    ? balancerGroupsOfPods(context, world, vpc)
+    : [loadBalancerGroupOf(context, vpc)];
+  const ownGroups = peeredGroupRows(context, world, vpc, name);
   return [
     row(context, 'Logical_Switch', owner, 'pods', {
       name: podSwitchName(name),
-      load_balancer_group: routesToAllNodes(world, subnet, vpc)
-        ? balancerGroupsOfPods(context, world, vpc)
-        : new Set([loadBalancerGroupOf(context, vpc)]),
+      load_balancer_group: new Set([...vpcGroups, ...ownGroups.map(({ uuid }) => uuid)]),
     }),
     row(context, 'Logical_Switch_Port', owner, 'pods', localnetPort(subnet, physicalPodsPortName(name)), pods),
     row(context, 'Logical_Router_Port', owner, '', routerPort, routerOf(context, vpc)),
     row(context, 'Logical_Switch_Port', owner, 'router', switchPort, pods),
+    ...ownGroups,
     ...guardRows(context, name, port),
     ...observed(context, world, owner, vpc, [
       ...unservedRows(context, owner, pods, unservedCidrs(world, vpc)),

@@ -29,7 +29,7 @@ export interface Known {
 }
 
 /** The ranges of a Vpc's Subnets that are accepted, or that stay in force although their spec has a mistake. */
-export const subnetRanges: Derivation<Inputs, readonly Known[]> = {
+export const subnetRanges: Derivation<Inputs, readonly (Known & { readonly subnet: string })[]> = {
   name: 'subnetRanges',
   compute: (world, vpc) =>
     world.list(subnetsOfVpc, vpc).flatMap((name) => {
@@ -37,6 +37,7 @@ export const subnetRanges: Derivation<Inputs, readonly Known[]> = {
       if (!world.derive(subnetNetwork, name) && !(subnet.programmed && holdsInVpc(subnet))) return [];
       const earlier = subnet.earlierCidrs;
       const whose = {
+        subnet: name,
         holder: `Subnet ${name}`,
         ...(isPhysical(subnet) ? { physical: name } : {}),
         ...(earlier ? { earlier } : {}),

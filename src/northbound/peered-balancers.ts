@@ -1,0 +1,41 @@
+/**
+ * Pods reach the floating IPs and LoadBalancer addresses of a peered Vpc through load balancers on their own switch. A Subnet that the peering leaves
+ * out must not have these, because the replies could not return. Its pods reach such an address by their egress path, as those of any other Vpc do.
+ */
+import type { Inputs } from '../model/facts.ts';
+import type { Uuid } from '../ovsdb/index.ts';
+import type { Contribution, Row } from '../reconcile/output.ts';
+import { stampName } from '../reconcile/ownership.ts';
+import type { World } from '../store/store.ts';
+import { isPeeredSelectively, peeredSubnets } from '../topology/peerings/peered-subnets.ts';
+import { loadBalancerGroupOf, type Northbound, row, uuidOf } from './rows.ts';
+
+/** A Subnet's own `Load_Balancer_Group`, if it needs one. */
+export function peeredGroupRows(
+  context: Northbound,
+  world: World<Inputs>,
+  vpc: string,
+  subnet: string,
+): readonly Row[] {
+  if (!isPeeredSelectively(world, vpc, subnet)) return [];
+  const owner = `Subnet/${subnet}`;
+  return [row(context, 'Load_Balancer_Group', owner, '', { name: stampName(context.installation, owner) })];
+}
+
+/**
+ * Gives a load balancer to the pods of a Vpc.
+ * @param peer the Vpc of all its backends, if it has an external address
+ */
+export function balancerForPods(
+  context: Northbound,
+  world: World<Inputs>,
+  element: Uuid,
+  vpc: string,
+  peer: string | undefined,
+): readonly Contribution[] {
+  const subnets = peer === undefined || peer === vpc ? undefined : world.derive(peeredSubnets, vpc).get(peer);
+  const groups = subnets
+    ? [...subnets].map((subnet) => uuidOf(context, 'Load_Balancer_Group', `Subnet/${subnet}`))
+    : [loadBalancerGroupOf(context, vpc)];
+  return groups.map((group) => ({ table: 'Load_Balancer_Group', row: group, column: 'load_balancer', element }));
+}
