@@ -8,18 +8,23 @@ import { BRIDGE_TIMEOUT_MS } from './flows.ts';
 const send = (request: Buffer): Promise<readonly Buffer[]> => exchange(integrationBridge, request, BRIDGE_TIMEOUT_MS);
 const hasSockets = ({ paths }: ReplyFlows): boolean => paths.some(({ sockets }) => sockets.length > 0);
 
+/** The objects whose last comparison got no answer, so that the bridge may still have outdated flows. */
+const unread = new WeakSet<ReplyFlows>();
+
 /** Nothing reports that a restart of Open vSwitch, or of an unpatched ovn-controller, has deleted the flows. */
 export const replyFlowsDriver: Driver<ReplyFlows> = {
   kinds: ['ReplyFlows'],
-  poll: (objects) => objects.some(hasSockets),
+  poll: (objects) => objects.some((object) => hasSockets(object) || unread.has(object)),
   async plan(_place, [object]) {
     if (!object) return [];
     const replies = await send(replyFlowsRequest()).catch(refusal);
     if (replies instanceof Error) {
-      // Other checks report a bridge that does not answer, and leftover flows do no harm.
+      // Other checks report a bridge that does not answer, and leftover flows can wait for the next poll.
       if (hasSockets(object)) throw replies;
+      unread.add(object);
       return [];
     }
+    unread.delete(object);
     const changes = replyFlowChanges(object.paths, replies);
     if (changes.length === 0) return [];
     const text = `change ${changes.length} flows for replies`;
