@@ -181,13 +181,15 @@ jobs:
 # The log level: error, warn, info or debug. The default is info.
 logLevel: ""
 
-# The controller and the agents serve /metrics at this address of their node, without encryption or authentication.
+# The controller and the agents serve /metrics at this address of their node, without encryption.
 # The default is 127.0.0.1. Write 0.0.0.0 or "::" so that Prometheus can connect.
+# tokenSecret names a Secret whose key "token" other hosts must send as a bearer token. Without it, they get no metrics about Vpcs, Subnets and Gateways.
 # podMonitor and prometheusRule create the scrape configuration and the alerts for Prometheus Operator.
 # If your Prometheus selects these objects by label, set labels, for example to {release: kube-prometheus-stack}.
 # runbookUrl is the address of your copy of operator/monitoring/README.md. Without it, alerts link to their rules in Prometheus.
 metrics:
   address: ""
+  tokenSecret: ""
   labels: {}
   runbookUrl: ""
   podMonitor:

@@ -46,7 +46,7 @@ const marked: InstallSettings = {
   },
   insecureOvsdbTcp: true,
   logLevel: mark('text', 'logLevel'),
-  metrics: { address: mark('text', 'metrics.address') },
+  metrics: { address: mark('text', 'metrics.address'), tokenSecret: mark('text', 'metrics.tokenSecret') },
   controller: {
     replicas: mark('text', 'controller.replicas'),
     resources: mark('tree', 'controller.resources'),
@@ -86,6 +86,7 @@ const expressions: Readonly<Record<string, string>> = {
   'dpdk.image': imageBeside('dpdk'),
   'dpdk.hugePageSize': `{{ (.Values.dpdk).hugePageSize | default "${dpdkDefaults.hugePageSize}" }}`,
   'dpdk.memoryGiB': `{{ (.Values.dpdk).memoryGiB | default ${dpdkDefaults.memoryGiB} }}`,
+  'metrics.tokenSecret': '{{ .Values.metrics.tokenSecret | quote }}',
   'metrics.address':
     '{{ if contains ":" .Values.metrics.address }}[{{ .Values.metrics.address }}]{{ else }}{{ .Values.metrics.address }}{{ end }}',
 };
@@ -109,6 +110,10 @@ const scrapedFields = [
   /^( +)annotations:\n +prometheus\.io\/scrape: .*\n +prometheus\.io\/port: .*$/gm,
   /^( +)ports:\n +- name: metrics\n +containerPort: .*$/gm,
 ];
+
+/** Fields that are there only with a token: the programs' variable, and the PodMonitor's credentials. */
+const tokenFields =
+  /^ +(?:- name: \w+\n +valueFrom:|authorization:)\n.*\n +name: ⟦text metrics\.tokenSecret⟧\n +key: token(?:\n +optional: true)?$/gm;
 
 /** The files of the chart by their paths in it. */
 export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, string> {
@@ -195,6 +200,7 @@ function toTemplate(manifests: readonly Manifest[]): string {
     text = text.replace(pattern, (found) => `{{- if .Values.metrics.address }}\n${found}\n{{- end }}`);
   return (
     text
+      .replace(tokenFields, '{{- if .Values.metrics.tokenSecret }}\n$&\n{{- end }}')
       .replace(/^( *)(- )?(\w+): "?⟦(tree|optional) ([\w.]+)⟧"?$/gm, (_, indent: string, _dash, field, form, value) => {
         const tree = `${indent}${field}:\n{{- toYaml .Values.${value} | nindent ${indent.length + 2} }}`;
         const scalar = `${indent}${field}: {{ .Values.${value} }}`;
@@ -333,7 +339,7 @@ const withRunbookUrl = (template: string): string =>
 
 const monitoring = (): string =>
   [
-    { value: 'podMonitor', manifest: podMonitor },
+    { value: 'podMonitor', manifest: podMonitor(marked.metrics?.tokenSecret) },
     { value: 'prometheusRule', manifest: prometheusRule() },
   ]
     .map(
@@ -463,10 +469,11 @@ Examples of the other values:
     section('The Job that creates the NetworkConfig.', { jobs: { resources: { requests: otherRequests.jobs } } }),
     section('The log level: error, warn, info or debug. The default is info.', { logLevel: '' }),
     section(
-      'The controller and the agents serve /metrics at this address of their node, without encryption or authentication.\nThe default is 127.0.0.1. Write 0.0.0.0 or "::" so that Prometheus can connect.\npodMonitor and prometheusRule create the scrape configuration and the alerts for Prometheus Operator.\nIf your Prometheus selects these objects by label, set labels, for example to {release: kube-prometheus-stack}.\nrunbookUrl is the address of your copy of operator/monitoring/README.md. Without it, alerts link to their rules in Prometheus.',
+      'The controller and the agents serve /metrics at this address of their node, without encryption.\nThe default is 127.0.0.1. Write 0.0.0.0 or "::" so that Prometheus can connect.\ntokenSecret names a Secret whose key "token" other hosts must send as a bearer token. Without it, they get no metrics about Vpcs, Subnets and Gateways.\npodMonitor and prometheusRule create the scrape configuration and the alerts for Prometheus Operator.\nIf your Prometheus selects these objects by label, set labels, for example to {release: kube-prometheus-stack}.\nrunbookUrl is the address of your copy of operator/monitoring/README.md. Without it, alerts link to their rules in Prometheus.',
       {
         metrics: {
           address: '',
+          tokenSecret: '',
           labels: {},
           runbookUrl: '',
           podMonitor: { enabled: false },

@@ -47,7 +47,7 @@ export function installation(schemas: readonly KindSchema[], settings: InstallSe
     ...(isBundled(settings.ovn) ? bundledOvn(settings.ovn, settings) : []),
     ...programs(settings),
     speaker(settings),
-    ...(metrics?.podMonitor?.enabled === true ? [selectable(podMonitor)] : []),
+    ...(metrics?.podMonitor?.enabled === true ? [selectable(podMonitor(metrics.tokenSecret))] : []),
     ...(metrics?.prometheusRule?.enabled === true ? [selectable(prometheusRule(metrics.runbookUrl))] : []),
     ...(networkConfig === undefined
       ? []

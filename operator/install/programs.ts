@@ -5,7 +5,8 @@
 
 import { foreignLabel, osLabel, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import { hostPort } from '../../src/net/text.ts';
-import { metricsPort } from '../monitoring/prometheus-operator.ts';
+import { metricsPort, tokenReference } from '../monitoring/prometheus-operator.ts';
+import { metricsTokenVariable } from '../process/metrics-access.ts';
 import { databaseLabel } from '../ovn/databases/plan.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 import { defaultImage, type InstallSettings, installs, type LeaseSetting, leaseSettings } from './settings.ts';
@@ -340,8 +341,15 @@ export function programContainer(name: string, settings: InstallSettings) {
 /** The same for a program that serves its health. */
 export function container(name: keyof typeof healthPorts, settings: InstallSettings) {
   const probe = (path: string) => ({ httpGet: { host: '127.0.0.1', port: healthPorts[name], path } });
+  const program = programContainer(name, settings);
+  const secret = name !== 'uninstall' && settings.metrics?.tokenSecret;
+  // A missing Secret must not keep the network from starting. The program then withholds the tenants' metrics.
+  const token = secret
+    ? [{ name: metricsTokenVariable, valueFrom: { secretKeyRef: { ...tokenReference(secret), optional: true } } }]
+    : [];
   return {
-    ...programContainer(name, settings),
+    ...program,
+    env: [...program.env, ...token],
     // On a crowded node a start can take minutes, and a restart would only begin it again.
     livenessProbe: {
       ...probe('/healthz'),

@@ -124,10 +124,12 @@ export interface InstallSettings {
   readonly logLevel?: 'error' | 'warn' | 'info' | 'debug';
   readonly metrics?: {
     /**
-     * Address of the node at which the programs serve `/metrics`, without encryption or login: `0.0.0.0` or `::` for Prometheus. Default
+     * Address of the node at which the programs serve `/metrics`, without encryption: `0.0.0.0` or `::` for Prometheus. Default
      * `127.0.0.1`.
      */
     readonly address?: string;
+    /** Name of a Secret in `subnetes-system`. Other hosts must send its key `token` as a bearer token, and get the tenants' metrics only then. */
+    readonly tokenSecret?: string;
     /** Labels of the two objects for Prometheus Operator, by which a Prometheus selects them. */
     readonly labels?: Readonly<Record<string, string>>;
     /** Address of a copy of the runbook, to which the alerts link. Default: each alert links to its rule in Prometheus. */

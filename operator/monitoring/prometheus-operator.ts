@@ -6,11 +6,14 @@ import { ruleGroups } from './alerts.ts';
 /** Name of the port of the pods that serves the metrics. */
 export const metricsPort = 'metrics';
 
+/** Where the programs and Prometheus find the bearer token of the metrics. */
+export const tokenReference = (secret: string) => ({ name: secret, key: 'token' });
+
 const apiVersion = 'monitoring.coreos.com/v1';
 const metadata = { name: 'subnetes', namespace: systemNamespace, labels: installationLabels };
 
 /** Lets Prometheus Operator find the pods. */
-export const podMonitor: Manifest = {
+export const podMonitor = (tokenSecret?: string): Manifest => ({
   apiVersion,
   kind: 'PodMonitor',
   metadata,
@@ -18,9 +21,25 @@ export const podMonitor: Manifest = {
     selector: {
       matchExpressions: [{ key: 'app.kubernetes.io/component', operator: 'In', values: ['controller', 'agent'] }],
     },
-    podMetricsEndpoints: [{ port: metricsPort }],
+    podMetricsEndpoints: [
+      {
+        port: metricsPort,
+        ...(tokenSecret && { authorization: { credentials: tokenReference(tokenSecret) } }),
+        // Without the pod's name, a node's traffic counter stays one series when an upgrade replaces the agent.
+        // The empty group stands for an empty replacement, which older versions of Prometheus Operator would leave out.
+        metricRelabelings: [
+          {
+            action: 'replace',
+            sourceLabels: ['__name__'],
+            regex: 'subnetes_vpc_(?:bytes|packets)_total()',
+            targetLabel: 'pod',
+            replacement: '$1',
+          },
+        ],
+      },
+    ],
   },
-};
+});
 
 /** The alerts for Prometheus Operator. */
 export const prometheusRule = (runbookUrl?: string): Manifest => ({

@@ -26,6 +26,19 @@ spec:
           - agent
   podMetricsEndpoints:
     - port: metrics
+{{- if .Values.metrics.tokenSecret }}
+      authorization:
+        credentials:
+          name: {{ .Values.metrics.tokenSecret | quote }}
+          key: token
+{{- end }}
+      metricRelabelings:
+        - action: replace
+          sourceLabels:
+            - __name__
+          regex: subnetes_vpc_(?:bytes|packets)_total()
+          targetLabel: pod
+          replacement: $1
 {{- end }}
 {{- if .Values.metrics.prometheusRule.enabled }}
 ---

@@ -907,6 +907,14 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+{{- if .Values.metrics.tokenSecret }}
+            - name: SUBNETES_METRICS_TOKEN
+              valueFrom:
+                secretKeyRef:
+                  name: {{ .Values.metrics.tokenSecret | quote }}
+                  key: token
+                  optional: true
+{{- end }}
           livenessProbe:
             httpGet:
               host: 127.0.0.1
@@ -1055,6 +1063,14 @@ spec:
                   optional: true
             - name: MALLOC_ARENA_MAX
               value: "1"
+{{- if .Values.metrics.tokenSecret }}
+            - name: SUBNETES_METRICS_TOKEN
+              valueFrom:
+                secretKeyRef:
+                  name: {{ .Values.metrics.tokenSecret | quote }}
+                  key: token
+                  optional: true
+{{- end }}
           livenessProbe:
             httpGet:
               host: 127.0.0.1

@@ -13,7 +13,7 @@ const prometheuses = v1Type('monitoring.coreos.com', 'prometheuses', 'Prometheus
 
 /** Our objects, each with its value and the prefix of its two selectors in a Prometheus. */
 const parts = [
-  { manifest: podMonitor, value: 'podMonitor', prefix: 'podMonitor' },
+  { manifest: podMonitor(), value: 'podMonitor', prefix: 'podMonitor' },
   { manifest: prometheusRule(), value: 'prometheusRule', prefix: 'rule' },
 ] as const;
 

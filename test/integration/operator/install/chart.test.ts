@@ -81,6 +81,7 @@ describe('the Helm chart', function () {
       metrics: {
         address: '::',
         labels: { release: 'stack' },
+        tokenSecret: 'metrics-token',
         runbookUrl: 'https://wiki.example/network%20alerts',
         podMonitor: { enabled: true },
         prometheusRule: { enabled: true },
