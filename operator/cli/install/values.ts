@@ -107,6 +107,10 @@ function refuseWrongValues({ cni, metrics }: InstallSettings, nameOf: (field: st
   }
   if (metrics?.runbookUrl && !new RegExp(runbookUrlRule.pattern).test(metrics.runbookUrl))
     throw new UsageError(`${nameOf('metrics.runbookUrl')} ${runbookUrlRule.message}`);
+  if (metrics?.tokenSecret && !/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(metrics.tokenSecret))
+    throw new UsageError(
+      `${nameOf('metrics.tokenSecret')} must be the name of a Secret: write only lower-case letters, digits, - and .`,
+    );
   // A colon makes the programs read it as an IPv6 address.
   if (metrics?.address !== undefined && String(metrics.address).includes(':') && isIP(metrics.address) === 0)
     throw new UsageError(

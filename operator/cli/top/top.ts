@@ -37,7 +37,7 @@ export async function top(flags: TopFlags, signal: AbortSignal): Promise<number>
     const ofCluster = clusterUsage(readable).filter(isShown);
     if (ofCluster.length === 0)
       throw new UsageError(
-        `you see no VpcClaim with addresses in namespace ${namespaceOf(flags)}: name the namespace of a claim with -n`,
+        `you see no VpcClaim with addresses in namespace ${namespaceOf(flags)}. Choose another namespace with -n, or check that you may read its claim and that it is Ready: kubectl -n ${namespaceOf(flags)} get vpcclaim`,
       );
     if (!hidden.has('Subnet')) tell(hidden);
 
