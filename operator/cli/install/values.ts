@@ -9,6 +9,7 @@ import { type Document, isScalar, parseDocument } from 'yaml';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { ruleTrees } from '../../../src/api/generated/rules.ts';
 import { apiVersion, defaultName, violations } from '../../../src/api/index.ts';
+import { isObjectName } from '../../../src/api/validate.ts';
 import type { Shape } from '../../../src/generate/shape.ts';
 import { areLeaseTimes } from '../../../src/kube/election.ts';
 import { fieldOf, misfits } from '../../../src/manifests/server/shape.ts';
@@ -107,7 +108,7 @@ function refuseWrongValues({ cni, metrics }: InstallSettings, nameOf: (field: st
   }
   if (metrics?.runbookUrl && !new RegExp(runbookUrlRule.pattern).test(metrics.runbookUrl))
     throw new UsageError(`${nameOf('metrics.runbookUrl')} ${runbookUrlRule.message}`);
-  if (metrics?.tokenSecret && !/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(metrics.tokenSecret))
+  if (metrics?.tokenSecret && !isObjectName(metrics.tokenSecret))
     throw new UsageError(
       `${nameOf('metrics.tokenSecret')} must be the name of a Secret: write only lower-case letters, digits, - and .`,
     );
