@@ -11,7 +11,6 @@ import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../sup
 import { assertBlocked, onLoopback, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { askUdp, eventually, fetchTcp, serveUdp } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
-import { extendedIt } from '../support/run/extended.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 const port = 7000;
@@ -361,46 +360,6 @@ describe('ways in through a Gateway', function () {
             [ipv4, ipv6].includes((await seenAs(from, own, 80, 1)) ?? ''),
           );
     });
-
-    extendedIt(
-      'is reached from a peered Vpc, like a floating address, also from a Subnet that the peering leaves out',
-      async () => {
-        const peerCidrs = ['10.71.1.0/24', 'fd00:71:1::/64'];
-        const named = (kind: string, spec: object) => ({ apiVersion, kind, metadata: { name: 'half' }, spec });
-        const egress = { mode: 'Centralized', gateways: ['half'] };
-        await cluster.namespaces('peered', 'unpeered');
-        await cluster.apply(
-          vpc('half'),
-          named('Gateway', { vpc: 'half', external: { subnet: 'campus', addresses: ['192.0.2.190', 'fd02::190'] } }),
-          subnet('peered', 'half', peerCidrs, namespaceNamed('peered')),
-          subnet('unpeered', 'half', ['10.71.2.0/24', 'fd00:71:2::/64'], { ...namespaceNamed('unpeered'), egress }),
-          named('VpcPeering', { vpc: 'red', peer: 'half', peerCidrs }),
-          floating('web', 'shop', ['192.0.2.191', 'fd02::191'], 'second-target'),
-        );
-        await Promise.all(['vpeer/half', 'vsub/peered', 'vsub/unpeered'].map((name) => cluster.wait(name)));
-        const target = await cluster.runPod('second-target', { node: 'n1', namespace: 'shop' });
-        await serveWhoAsks(cluster.bed.manifest, target.netns, port);
-        for (const namespace of ['peered', 'unpeered']) {
-          const { from, addresses } = await cluster.runPod('client', { node: 'n2', namespace });
-          const sources = namespace === 'peered' ? addresses : ['192.0.2.190', 'fd02::190'];
-          for (const [index, source] of sources.entries()) {
-            await assertSeen(
-              from,
-              ['192.0.2.191', 'fd02::191'][index]!,
-              source,
-              `${namespace} at the floating address`,
-            );
-            const balanced = address.split(' ')[index]!;
-            await eventually(
-              `${namespace} at ${balanced}`,
-              patience,
-              async () => (await seenAs(from, balanced, 80, 1)) === source,
-            );
-          }
-        }
-        await cluster.kubectl('delete', 'vpeer/half');
-      },
-    );
 
     it('has no other way in: neither its ClusterIP nor its pods', async () => {
       const clusterIP = await cluster.kubectl('get', 'service/open', '-n', 'shop', '-o', 'jsonpath={.spec.clusterIP}');

@@ -1,0 +1,83 @@
+// A VpcPeering leaves a Subnet out. That Subnet must reach the peer's external addresses through its Gateway, and the peered Subnet directly.
+import type { Cluster } from '../../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
+import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../../support/expect/objects.ts';
+import { eventually } from '../../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
+
+const port = 7000;
+const campus = (host: number) => [`192.0.2.${host}`, `fd02::${host}`];
+const ranges = (number: number) => [`10.71.${number}.0/24`, `fd00:71:${number}::/64`];
+const object = (kind: string, name: string, spec: object) => ({
+  apiVersion: 'subnetes.io/v1alpha1',
+  kind,
+  metadata: { name },
+  spec,
+});
+
+describe("a peer's floating IP and LoadBalancer Service", function () {
+  this.timeout(240_000);
+  let cluster: Cluster;
+  let balanced: readonly string[];
+
+  before(async () => {
+    cluster = await borrowCluster();
+    await cluster.namespaces('served', 'peered', 'unpeered');
+    const ports = [{ name: 'who', protocol: 'TCP', port }];
+    await cluster.apply(
+      object('ProviderNetwork', 'physnet', { uplinks: [{ interface: 'eth1' }] }),
+      object('Subnet', 'campus', {
+        type: 'External',
+        physical: { providerNetwork: 'physnet', vlan: 100 },
+        cidrs: ['192.0.2.0/24', 'fd02::/64'],
+        gateways: campus(1),
+        allowedNamespaces: { from: 'All' },
+      }),
+      object('LoadBalancerIPPool', 'campus', { subnet: 'campus' }),
+      ...['red', 'half'].flatMap((name, index) => [
+        vpc(name),
+        object('Gateway', name, { vpc: name, external: { subnet: 'campus', addresses: campus(100 + index) } }),
+      ]),
+      subnet('served', 'red', ranges(1), namespaceNamed('served')),
+      subnet('peered', 'half', ranges(2), namespaceNamed('peered')),
+      subnet('unpeered', 'half', ranges(3), {
+        ...namespaceNamed('unpeered'),
+        egress: { mode: 'Centralized', gateways: ['half'] },
+      }),
+      object('VpcPeering', 'half', { vpc: 'red', peer: 'half', peerCidrs: ranges(2) }),
+      ip('public', 'served', 'campus', { floating: true, addresses: campus(150), ...forPod('web') }),
+    );
+    for (const name of ['vpeer/half', 'vsub/served', 'vsub/peered', 'vsub/unpeered']) await cluster.wait(name);
+    const web = await cluster.runPod('web', { node: 'n1', namespace: 'served' });
+    await serveWhoAsks(cluster.bed.manifest, web.netns, port);
+    await cluster.apply(
+      service('web', 'served', ports, { type: 'LoadBalancer' }),
+      ...endpointSlices('web', 'served', ports, [web]),
+    );
+    balanced = await eventually('the Service has both addresses', 45, async () => {
+      const text = await cluster.kubectl(
+        '-n',
+        'served',
+        'get',
+        'service/web',
+        '-o',
+        'jsonpath={.status.loadBalancer.ingress[*].ip}',
+      );
+      return text.includes(' ') && text.split(' ');
+    });
+  });
+
+  after(returnCluster);
+
+  for (const namespace of ['peered', 'unpeered'])
+    it(`answer the ${namespace} Subnet`, async () => {
+      const { from, addresses } = await cluster.runPod('client', { node: 'n2', namespace });
+      for (const [index, source] of (namespace === 'peered' ? addresses : campus(101)).entries())
+        for (const address of [campus(150)[index]!, balanced[index]!])
+          await eventually(
+            `${address} sees ${source}`,
+            45,
+            async () => (await seenAs(from, address, port, 1)) === source,
+          );
+    });
+});
