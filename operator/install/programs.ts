@@ -6,8 +6,8 @@
 import { foreignLabel, osLabel, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import { hostPort } from '../../src/net/text.ts';
 import { metricsPort, tokenReference } from '../monitoring/prometheus-operator.ts';
-import { metricsTokenVariable } from '../process/metrics-access.ts';
 import { databaseLabel } from '../ovn/databases/plan.ts';
+import { metricsTokenVariable } from '../process/metrics-access.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 import { defaultImage, type InstallSettings, installs, type LeaseSetting, leaseSettings } from './settings.ts';
 
