@@ -103,7 +103,12 @@ describe('a Subnet that gains its second family', () => {
     const policies = after.rows('IP/u/public', 'Logical_Router_Policy');
     assert.deepEqual(
       policies.map(({ columns }) => columns.match),
-      ['ip4.src == {10.244.0.2}'],
+      [
+        'ip4.src == {10.244.0.2}',
+        // The Gateway counts them with these.
+        'inport == "gateway/edge/external" && ip4.dst == 10.244.0.2 && ct.trk',
+        'inport == "gateway/edge/transit" && ip4.src == 10.244.0.2',
+      ],
     );
     assert.deepEqual(after.rows('IP/u/public'), [...before.rows('IP/u/public'), ...policies]);
   });
