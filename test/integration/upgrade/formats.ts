@@ -30,6 +30,7 @@ const policies = parseAllDocuments(example)
   .map(object);
 
 const gatewaysResolve = 'Gateways find each other by ARP and neighbour discovery';
+const partialPeering = 'a peered Subnet has its own group if the peering leaves others out';
 
 export const formats: readonly Format[] = [
   {
@@ -64,7 +65,7 @@ export const formats: readonly Format[] = [
       'Logical_Router.options': gatewaysResolve,
       'Logical_Router_Port.options': 'the MTU of a port on a VLAN leaves no room for the tag',
       'Logical_Switch.external_ids': 'an Egress, and no longer the Subnet, records that a switch is in its group',
-      'Logical_Switch.load_balancer_group': 'a peered Subnet has its own group if the peering leaves others out',
+      'Logical_Switch.load_balancer_group': partialPeering,
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
       'Logical_Switch_Port.external_ids': 'a pod with limits is in the group of its slot',
       'Port_Group deleted': 'a set of pods has no group in a Vpc where no policy can meet it',
@@ -79,6 +80,7 @@ export const formats: readonly Format[] = [
       'Logical_Router.options': gatewaysResolve,
       'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination',
       'Logical_Router_Port.options': 'the MTU of a port on a VLAN leaves no room for the tag',
+      'Logical_Switch.load_balancer_group': partialPeering,
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
       'Logical_Switch_Port.external_ids': 'pods leave the groups that are deleted',
       'Port_Group deleted': 'a set of pods has no group in a Vpc where no policy can meet it',
@@ -93,6 +95,7 @@ export const formats: readonly Format[] = [
       'Logical_Router.options': gatewaysResolve,
       'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination',
       'Logical_Router_Port.options': 'the MTU of a port on a VLAN leaves no room for the tag',
+      'Logical_Switch.load_balancer_group': partialPeering,
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
       'QoS.match': 'the ranges of a rule are an address set, which also holds Services',
     },
