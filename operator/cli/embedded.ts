@@ -11,6 +11,7 @@ export const embeddedPrograms = {
   'collector.js': { entry: 'commands/collector.ts', platform: 'node' },
   'node-survey.js': { entry: 'install/secondary/survey-script.ts', platform: 'node' },
   'node-files.js': { entry: 'move/node-files.ts', platform: 'node' },
+  'scraper.js': { entry: 'top/scraper.ts', platform: 'node' },
 } as const;
 
 /** The text of a program. The built command reads it from its own folder; the sources bundle it now. */

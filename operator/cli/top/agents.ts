@@ -12,6 +12,7 @@ import type { Api } from '../cluster/api.ts';
 import { exec } from '../cluster/exec.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import { podObject, programImage, reached, temporaryLabel, waitForPods } from '../cluster/temporary-pods.ts';
+import { embedded } from '../embedded.ts';
 import { UsageError } from '../errors.ts';
 import { doing } from '../report.ts';
 import { type NodeScrapes, type Scrape, samplesIn } from './samples.ts';
@@ -21,17 +22,6 @@ const CONNECTIONS = 32;
 const START_SECONDS = 60;
 
 const wanted = [...Object.values(trafficCounters), meteringGauge, ...nodeTables.map(({ metric }) => metric)];
-
-/** Prints the wanted series, and then the node's time, which the delays of the API server do not falsify. */
-const script = `
-const fail = (error) => { console.log(error.message); process.exit(1); };
-process.on('uncaughtException', fail);
-http.get('http://127.0.0.1:${healthPorts.agent}/metrics', { signal: AbortSignal.timeout(10000) }, async (answer) => {
-  const seconds = Number(process.hrtime.bigint()) / 1e9;
-  if (answer.statusCode !== 200) throw new Error('the agent answers with status ' + answer.statusCode);
-  const lines = (await answer.setEncoding('utf8').toArray()).join('').split('\\n');
-  console.log([...lines.filter((line) => /^(${wanted.join('|')})/.test(line)), 'seconds ' + seconds].join('\\n'));
-}).on('error', fail);`;
 
 /** A node whose figures are missing. */
 export interface UnreadNode {
@@ -100,7 +90,7 @@ async function readThroughTemporaryPods(api: Api, query: AgentQuery): Promise<Ou
   }
 }
 
-function readThrough(
+async function readThrough(
   api: Api,
   pods: readonly PodState[],
   container: string,
@@ -108,16 +98,15 @@ function readThrough(
 ): Promise<Outcomes> {
   doing(`measuring the traffic for ${seconds} s`);
   setMaxListeners(0, signal); // every node listens
+  const script = await embedded('scraper.js');
+  const command = ['node', '--input-type=module', '-e', script, '--', String(healthPorts.agent), ...wanted];
   const connections = new Semaphore(CONNECTIONS);
   const podOn = new Map(pods.filter(reached.running).map(({ spec, metadata }) => [spec.nodeName ?? '', metadata.name]));
   const read = async (node: string): Promise<Outcomes[number]> => {
     const pod = podOn.get(node);
     if (pod === undefined) return { node, cause: 'no agent runs there' };
     const scrape = () =>
-      connections.run(
-        () => exec(api, { namespace, pod, container }, ['node', '-e', script], signal).then(scrapeOf),
-        signal,
-      );
+      connections.run(() => exec(api, { namespace, pod, container }, command, signal).then(scrapeOf), signal);
     try {
       const first = await scrape();
       await delay(seconds * 1000, undefined, { signal });

@@ -1,0 +1,19 @@
+// Runs in a pod of a node's network for "subnetes top". Prints the series whose names begin with one of its arguments, and then the node's time,
+// which the delays of the API server do not falsify.
+import { get } from 'node:http';
+
+const [, port, ...names] = process.argv;
+
+function fail(error: Error): void {
+  console.log(error.message);
+  process.exit(1);
+}
+
+process.on('uncaughtException', fail);
+get(`http://127.0.0.1:${port}/metrics`, { signal: AbortSignal.timeout(10_000) }, async (answer) => {
+  const seconds = Number(process.hrtime.bigint()) / 1e9;
+  if (answer.statusCode !== 200) throw new Error(`the agent answers with status ${answer.statusCode}`);
+  const lines = (await answer.setEncoding('utf8').toArray()).join('').split('\n');
+  const wanted = lines.filter((line) => names.some((name) => line.startsWith(name)));
+  console.log([...wanted, `seconds ${seconds}`].join('\n'));
+}).on('error', fail);
