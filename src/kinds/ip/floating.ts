@@ -9,14 +9,12 @@
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { verdict } from '../../model/verdict.ts';
-import { type Family, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
-import { hairpinAddresses } from '../../net/internal-ranges.ts';
+import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { macOf } from '../../net/mac.ts';
 import { egressTableRows } from '../../northbound/egress-table.ts';
 import { floatingMeteringRows } from '../../northbound/metering.ts';
-import { balancerForPods } from '../../northbound/peered-balancers.ts';
 import { floatingSides, rateRows } from '../../northbound/qos/outside-rates.ts';
-import { floatingPodsOf, gatewayRouterOf, ipOf, map, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
+import { floatingPodsOf, gatewayRouterOf, ipOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, portOf } from '../../topology/addressing/ip.ts';
@@ -25,13 +23,13 @@ import { ipReferences } from '../../topology/addressing/ip-references.ts';
 import { sharedAddressFinding } from '../../topology/addressing/shared-addresses.ts';
 import { natPriority } from '../../topology/egress/priorities.ts';
 import { floatingRules } from '../../topology/egress-table/gateway-rules.ts';
-import { resolvedFloatingIP, type Translated } from '../../topology/gateways/floating-addresses.ts';
+import { resolvedFloatingIP } from '../../topology/gateways/floating-addresses.ts';
 import { gatewayTrouble } from '../../topology/gateways/gateway-health.ts';
-import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { translatingNode } from '../../topology/services/distributed-addresses.ts';
 import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
+import { floatingBalancers } from './floating-balancers.ts';
 import { idleFamily, unusedInterfaceNote, whyHeld, whyIdle } from './floating-notes.ts';
 
 /** The rows of one floating address. */
@@ -46,17 +44,7 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
   const owner = `IP/${key}`;
   const { gateway, translations, vpc } = floating;
   const { subnet, qos } = world.get('IP', key)!.spec;
-  const before = world.get('IP', key)?.translatedTo ?? [];
-  const balancer = row(context, 'Load_Balancer', owner, 'floating', {
-    name: `floating/${key}`,
-    vips: new Map(
-      translations.map(({ family, outside, inside }) => [
-        outside,
-        before.find((address) => familyOf(address) === family) ?? inside,
-      ]),
-    ),
-    options: map({ ct_flush: 'true', hairpin_snat_ip: Object.values(hairpinAddresses).join(' ') }),
-  });
+  const balancers = floatingBalancers(context, world, key, vpc, translations);
   // With these columns the node of that port translates, and answers for the address.
   const port = translatingNode(world, floating) === undefined ? undefined : portOf(world.get('IP', floating.ip)!);
   const rules = translations.map(({ family, outside, inside }) => {
@@ -77,30 +65,20 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
     resolved: true,
     output: {
       rows: [
-        balancer,
+        ...balancers.rows,
         ...rules,
         ...egressTableRows(context, owner, vpc, floatingRules(world, key)),
         ...(floating.isPartial ? floatingMeteringRows(context, owner, gateway, targetIn) : []),
         ...rateRows(context, world, { owner, subnet, qos, sides: floatingSides(translations) }),
       ],
       contributions: [
-        // Pods of peered Vpcs need it too: answers to them never pass the Gateway.
-        ...[vpc, ...peersThatReach(world, vpc, translations)].flatMap((each) =>
-          balancerForPods(context, world, balancer.uuid, each, vpc),
-        ),
+        ...balancers.contributions,
         // The Gateway's rules for its group take both families.
         ...(floating.isPartial ? [] : [membership]),
       ],
     },
   };
 }
-
-/** The Vpcs whose pods reach a floating address's target through a VpcPeering. */
-const peersThatReach = (world: World<Inputs>, vpc: string, translations: readonly Translated[]): readonly string[] =>
-  world
-    .derive(peersOf, vpc)
-    .map((side) => side.vpc)
-    .filter((peer) => translations.some(({ inside }) => reachesPeer(world, peer, vpc, inside)));
 
 /** The status of one floating address. */
 export function floatingReport(world: World<Inputs>, key: string, ip: IPFacts): Report | undefined {

@@ -1,8 +1,9 @@
-/** Which Subnets take part in a VpcPeering that is limited to some ranges. The peer has no route for replies to the other Subnets. */
+/** Which Subnets and address families take part in a VpcPeering that is limited to some ranges. The peer has no route for replies to the others. */
 import type { Inputs } from '../../model/facts.ts';
+import type { Family } from '../../net/address.ts';
 import { overlaps } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { peering, peersOf } from './peerings.ts';
+import { peering, peersOf, sideTowards } from './peerings.ts';
 import { subnetRanges } from './ranges.ts';
 
 /** For each peer that does not reach all Subnets of a Vpc: those that it reaches. */
@@ -25,3 +26,9 @@ export const peeredSubnets: Derivation<Inputs, ReadonlyMap<string, ReadonlySet<s
 /** Whether a peer reaches this Subnet, but not all others of its Vpc. */
 export const isPeeredSelectively = (world: World<Inputs>, vpc: string, subnet: string): boolean =>
   [...world.derive(peeredSubnets, vpc).values()].some((subnets) => subnets.has(subnet));
+
+/** Whether a Vpc has addresses of a family, but its peering with another Vpc does not carry that family in both directions. */
+export const isFamilyLeftOut = (world: World<Inputs>, vpc: string, peer: string, family: Family): boolean =>
+  [sideTowards(world, vpc, peer), sideTowards(world, peer, vpc)].some(
+    (side) => side?.complete === false && !side.reached.some((range) => range.family === family),
+  ) && world.derive(subnetRanges, vpc).some(({ range }) => range.family === family);

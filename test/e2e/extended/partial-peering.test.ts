@@ -1,5 +1,5 @@
-// A VpcPeering leaves a Subnet out. That Subnet must reach the peer's external addresses through its Gateway, and the peered Subnet directly.
-import type { Cluster } from '../../support/bed/cluster.ts';
+// A VpcPeering leaves a Subnet or an address family out. These must reach the peer's external addresses through their Gateway, and the rest directly.
+import type { Cluster, RunningPod } from '../../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
 import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../../support/expect/objects.ts';
 import { eventually } from '../../support/packets/traffic.ts';
@@ -39,11 +39,12 @@ describe("a peer's floating IP and LoadBalancer Service", function () {
         object('Gateway', name, { vpc: name, external: { subnet: 'campus', addresses: campus(100 + index) } }),
       ]),
       subnet('served', 'red', ranges(1), namespaceNamed('served')),
-      subnet('peered', 'half', ranges(2), namespaceNamed('peered')),
-      subnet('unpeered', 'half', ranges(3), {
-        ...namespaceNamed('unpeered'),
-        egress: { mode: 'Centralized', gateways: ['half'] },
-      }),
+      ...['peered', 'unpeered'].map((name, index) =>
+        subnet(name, 'half', ranges(2 + index), {
+          ...namespaceNamed(name),
+          egress: { mode: 'Centralized', gateways: ['half'] },
+        }),
+      ),
       object('VpcPeering', 'half', { vpc: 'red', peer: 'half', peerCidrs: ranges(2) }),
       ip('public', 'served', 'campus', { floating: true, addresses: campus(150), ...forPod('web') }),
     );
@@ -69,15 +70,29 @@ describe("a peer's floating IP and LoadBalancer Service", function () {
 
   after(returnCluster);
 
+  async function expectSources({ from }: RunningPod, sources: readonly string[]) {
+    for (const [index, source] of sources.entries())
+      for (const address of [campus(150)[index]!, balanced[index]!])
+        await eventually(
+          `${address} sees ${source}`,
+          45,
+          async () => (await seenAs(from, address, port, 1)) === source,
+        );
+  }
+
   for (const namespace of ['peered', 'unpeered'])
     it(`answer the ${namespace} Subnet`, async () => {
-      const { from, addresses } = await cluster.runPod('client', { node: 'n2', namespace });
-      for (const [index, source] of (namespace === 'peered' ? addresses : campus(101)).entries())
-        for (const address of [campus(150)[index]!, balanced[index]!])
-          await eventually(
-            `${address} sees ${source}`,
-            45,
-            async () => (await seenAs(from, address, port, 1)) === source,
-          );
+      const client = await cluster.runPod('client', { node: 'n2', namespace });
+      await expectSources(client, namespace === 'peered' ? client.addresses : campus(101));
     });
+
+  it('answer in a family that either side of the peering leaves out', async () => {
+    const client = await cluster.runPod('dual', { node: 'n2', namespace: 'peered' });
+    const peer = (cidrs: readonly string[], peerCidrs: readonly string[]) =>
+      cluster.apply(object('VpcPeering', 'half', { vpc: 'red', peer: 'half', cidrs, peerCidrs }));
+    await peer(ranges(1).slice(0, 1), ranges(2));
+    await expectSources(client, [client.ipv4!, campus(101)[1]!]);
+    await peer(ranges(1), ranges(2).slice(1));
+    await expectSources(client, [campus(101)[0]!, client.ipv6!]);
+  });
 });
