@@ -21,6 +21,7 @@ import { dist } from '../tools/bundles.ts';
 import { demoImages } from '../tools/demo/images.ts';
 import { findProgram } from '../tools/download.ts';
 import { kubectlProgram } from '../tools/kubectl.ts';
+import { patient } from '../tools/patience.ts';
 import { productImage } from '../tools/product-image.ts';
 import { allExamples } from './catalog.ts';
 import { attached } from './demo/attachments.ts';
@@ -69,7 +70,7 @@ const [router, visitor, flows] = await Promise.all([startCampus(bed), startVisit
 const bird = await startRouter(bed);
 const failures = await tell().catch((error: unknown) => {
   screen.announce(`\nThe demo could not go on: ${error instanceof Error ? error.message : String(error)}`);
-  screen.announce('On a busy machine, PATIENCE=3 make demo waits three times as long.');
+  screen.announce(`On a busy machine, PATIENCE=${patient(3)} make demo waits three times as long.`);
   if (!once) screen.announce(`To look at the cluster: export KUBECONFIG=${bed.kube.kubeconfig}`);
   return 1;
 });

@@ -101,7 +101,10 @@ export function byRecreation(
   field: 'subnet' | 'addresses' | 'mac',
 ): Finding | undefined {
   if (!finding || ip.made) return finding;
-  return { ...finding, message: `${finding.message} To change spec.${field}, recreate this IP.` };
+  // A command stays at the end of the message, so that users can copy it.
+  const [text = '', command] = finding.message.split(': kubectl ');
+  const advice = `To change spec.${field}, recreate this IP.`;
+  return { ...finding, message: command ? `${text}. ${advice} See kubectl ${command}` : `${text} ${advice}` };
 }
 
 /** Why no additional interface of a namespace's pods can be in a Subnet. */
