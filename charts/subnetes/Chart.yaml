@@ -3,8 +3,8 @@ apiVersion: v2
 name: subnetes
 type: application
 description: A declarative network operator for Kubernetes on OVN and Open vSwitch
-version: 0.4.7
-appVersion: 0.4.7
+version: 0.4.8
+appVersion: 0.4.8
 kubeVersion: ">=1.32.0-0"
 keywords:
   - network

@@ -14885,7 +14885,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: controller
-          image: subnetes:0.4.7
+          image: subnetes:0.4.8
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -14992,7 +14992,7 @@ spec:
         - operator: Exists
       containers:
         - name: agent
-          image: subnetes:0.4.7
+          image: subnetes:0.4.8
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -15133,7 +15133,7 @@ spec:
           type: spc_t
       containers:
         - name: bgp
-          image: subnetes-bgp:0.4.7
+          image: subnetes-bgp:0.4.8
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - /usr/lib/subnetes/speaker.sh

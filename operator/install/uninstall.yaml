@@ -215,7 +215,7 @@ spec:
         - operator: Exists
       containers:
         - name: uninstall
-          image: subnetes:0.4.7
+          image: subnetes:0.4.8
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -355,7 +355,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: uninstall
-          image: subnetes:0.4.7
+          image: subnetes:0.4.8
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
