@@ -16,19 +16,28 @@ export async function answersOn(asker: Asker): Promise<ReadonlyMap<string, strin
   return new Map(all.flatMap(({ dst, lladdr }) => (lladdr === undefined ? [] : [[dst, lladdr] as const])));
 }
 
-/** Has the kernel ask for addresses. @param forgets whether it forgets all earlier answers first */
-export async function askFor(asker: Asker, addresses: readonly string[], forgets = false): Promise<void> {
-  const input = batchText([
-    ...(forgets ? [['neigh', 'flush', 'dev', asker.device]] : []),
-    ...addresses.map((each) => ['neigh', 'replace', each, 'dev', asker.device, 'nud', 'none', 'use']),
-  ]);
-  await (await placeOf(asker)).run('ip', ['-batch', '-'], { input });
+const unresolved = ({ device }: Asker, address: string) => ['neigh', 'replace', address, 'dev', device, 'nud', 'none'];
+
+async function runBatch(asker: Asker, commands: readonly (readonly string[])[]): Promise<void> {
+  await (await placeOf(asker)).run('ip', ['-batch', '-'], { input: batchText(commands) });
 }
 
-/** Returns the addresses that have not answered on an interface, and has the kernel ask for them. */
+/** Has the kernel ask for addresses. @param forgets whether it forgets all earlier answers first */
+export const askFor = (asker: Asker, addresses: readonly string[], forgets = false): Promise<void> =>
+  runBatch(asker, [
+    ...(forgets ? [['neigh', 'flush', 'dev', asker.device]] : []),
+    ...addresses.map((each) => [...unresolved(asker, each), 'use']),
+  ]);
+
+/** Has the kernel ask now for the addresses that have not answered on an interface, and returns those that are still silent. */
 export async function solicit(asker: Asker, addresses: readonly string[]): Promise<readonly string[]> {
-  const answers = await answersOn(asker);
-  const silent = addresses.filter((each) => !answers.has(each));
-  if (silent.length > 0) await askFor(asker, silent);
-  return silent;
+  const readSilent = () => answersOn(asker).then((answers) => addresses.filter((each) => !answers.has(each)));
+  const silent = await readSilent();
+  if (silent.length === 0) return silent;
+  // The kernel repeats an open question only after a second. Resetting the entry ends that question, and keeps the packets that wait for it.
+  await runBatch(
+    asker,
+    silent.flatMap((each) => [unresolved(asker, each), [...unresolved(asker, each), 'use']]),
+  );
+  return readSilent();
 }
