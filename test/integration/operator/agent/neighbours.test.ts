@@ -1,4 +1,4 @@
-// What proves that a NIC is connected after its move into a bridge.
+// What proves that a NIC is connected after its move into a bridge, and that a router answers.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -46,6 +46,21 @@ describe('a neighbour', function () {
   it('is heard when it answers to ARP and not to ping', () => {
     drop(outside, 'ip');
     assert.equal(hears(), true);
+  });
+
+  it('is asked again at each attempt, although the kernel would still wait', () => {
+    node.exec('ip', 'address', 'add', 'fd00::11/64', 'dev', 'eth1', 'nodad');
+    node.exec('ip', 'address', 'add', 'fe80::11/64', 'dev', 'eth1', 'nodad');
+    for (const table of ['arp_cache', 'ndisc_cache'])
+      node.exec('ip', 'ntable', 'change', 'name', table, 'dev', 'eth1', 'retrans', '600000');
+    const driver = new URL('../../../../operator/agent/kernel/drivers/neighbours.ts', import.meta.url);
+    const script = `const { solicit } = await import(${JSON.stringify(driver)});
+      console.log(...(await solicit({ device: 'eth1' }, ['192.0.2.2', 'fd00::2'])));`;
+    const silent = () => node.exec(process.execPath, '--import', 'tsx', '--input-type=module', '-e', script).trim();
+    assert.equal(silent(), '192.0.2.2 fd00::2');
+    outside.exec('ip', 'address', 'add', '192.0.2.2/24', 'dev', 'eth0');
+    outside.exec('ip', 'address', 'add', 'fd00::2/64', 'dev', 'eth0', 'nodad');
+    assert.equal(silent(), '');
   });
 
   it('is not heard when it asks and does not hear us', () => {
