@@ -33,10 +33,12 @@ export async function tenants(): Promise<readonly Finding[]> {
     sizes: { ...sizes, TENANTS: counts.join(', ') },
     versions: await ovsdbVersions(),
   } as const;
-  return [...againstEarlier(few, many), ...growth(few, many), ...atLargest(many)].map((each) => ({
-    ...common,
-    ...each,
-  }));
+  return [...againstEarlier(few, many), ...growth(few, many), ...atLargest(many), ...onClientNode(few, many)].map(
+    (each) => ({
+      ...common,
+      ...each,
+    }),
+  );
 }
 
 /** @param withEarlierAgents beside many tenants, they would need most of the time */
@@ -80,6 +82,7 @@ async function measure(
     node: await trials.newNode(),
     controller: await trials.takeover(),
     burst: await trials.burst(),
+    clientNode: await trials.clientOnWorker(),
   };
 }
 
@@ -178,6 +181,32 @@ function atLargest({
       value: controller.takeover,
       ceiling: { what: 'a fresh start', value: controller.start },
       ...ratio(0.2),
+    },
+  ];
+}
+
+function onClientNode(few: Results, { beside, memory, clientNode }: Results): readonly Figure[] {
+  return [
+    {
+      what: `Time until a node's first client of platform access has its interface, ${beside}`,
+      unit: 's',
+      value: clientNode.arrival.seconds,
+      ceiling: { what: few.beside, value: few.clientNode.arrival.seconds },
+      note: `CPU ms: ${told(clientNode.arrival.cpuMs)}.`,
+    },
+    {
+      what: `Memory of ovn-controller on that node, ${beside}`,
+      unit: 'MiB',
+      value: clientNode.memory['ovn-controller']!,
+      ceiling: { what: 'without a client', value: memory['ovn-controller']! },
+    },
+    {
+      what: `CPU time of that node's agent for a scrape, ${beside}`,
+      unit: 'ms',
+      value: cpuOf(clientNode.scrape, 'agent'),
+      ceiling: { what: 'the time between two scrapes', value: 30_000 },
+      ...ratio(0.01),
+      note: `It counted the traffic of ${clientNode.meteredVpcs} Vpcs, most of which were idle.`,
     },
   ];
 }

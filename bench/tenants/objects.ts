@@ -21,7 +21,7 @@ import {
 /** The label of the nodes that serve exposed Services and run Gateways. */
 export const edgeLabels = { 'example.com/edge': 'true' };
 
-const platformNamespace = 'platform';
+export const platformNamespace = 'platform';
 
 /** Asks often, because the time until then is a result. */
 export async function until(what: string, isDone: () => boolean | Promise<boolean>): Promise<void> {

@@ -84,6 +84,10 @@ export class Scene {
     return this.#northbound.replica.table('Logical_Router').size;
   }
 
+  agent(node: string): Program {
+    return this.#agents.get(node)!;
+  }
+
   attacher(node: string): Attacher {
     return this.#attachers.get(node)!;
   }

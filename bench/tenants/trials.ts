@@ -10,7 +10,7 @@ import { median } from '../measurement.ts';
 import { rounded, step } from '../runner.ts';
 import { simulatedNode } from '../simulated-chassis.ts';
 import { type ByProgram, type ChangeCost, told } from './meter.ts';
-import { until } from './objects.ts';
+import { platformNamespace, until } from './objects.ts';
 import type { Timeline } from './pod-timeline.ts';
 import { edge, type Scene, worker } from './scene.ts';
 import { claim, tenantName } from './tenant.ts';
@@ -200,6 +200,24 @@ export class Trials {
     return seconds;
   }
 
+  /** The worker gets its first client of the platform access, and so the routers of all tenants. Then its agent is scraped. */
+  async clientOnWorker(): Promise<{
+    readonly arrival: ChangeCost;
+    readonly memory: ByProgram;
+    readonly scrape: ChangeCost;
+    readonly meteredVpcs: number;
+  }> {
+    const scene = this.#scene;
+    const arrival = report("a real node's first client", await scene.meter.of(() => this.#attachClient()));
+    await scene.meter.rest(10);
+    const memory = await this.memory();
+    const read = async (): Promise<string> => (await scene.agent(worker).get('/metrics'))?.body ?? '';
+    // Scrapes that follow each other closely would share a reading.
+    const scrape = report('a scrape', await scene.meter.ofEach(7, read, () => delay(1000)));
+    const meteredVpcs = new Set((await read()).match(/^subnetes_vpc_bytes_total\{vpc="[^"]+/gm)).size;
+    return { arrival, memory, scrape, meteredVpcs };
+  }
+
   async memory(): Promise<ByProgram> {
     await this.#scene.meter.rest();
     const memory = this.#scene.meter.memory();
@@ -221,6 +239,17 @@ export class Trials {
   #oldTenant(): string {
     while ([0, 11].includes(this.#nextOld % 20)) this.#nextOld--;
     return tenantName(this.#nextOld--);
+  }
+
+  /** Repeats a CNI request that has failed, as a kubelet does. */
+  async #attachClient(attempts = 5): Promise<AttachedPod> {
+    try {
+      return await this.#scene.attacher(worker).attach(platformNamespace);
+    } catch (error) {
+      if (attempts === 1) throw error;
+      step(String(error));
+      return this.#attachClient(attempts - 1);
+    }
   }
 
   #residentPod(): Promise<Timeline> {
