@@ -96,6 +96,66 @@ spec:
                   enum:
                     - Primary
                     - Secondary
+                nodeSelector:
+                  type: object
+                  description: In the role Secondary, the nodes on which Subnetes runs. The default is all nodes. Change it only with subnetes install --nodes or the Helm value nodes, which also place the pods of Subnetes.
+                  properties:
+                    matchLabels:
+                      type: object
+                      description: Labels that an object must have with exactly these values.
+                      maxProperties: 32
+                      additionalProperties:
+                        type: string
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                            message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                      x-kubernetes-validations:
+                        - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                          message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                    matchExpressions:
+                      type: array
+                      description: Conditions that an object's labels must all meet.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: One condition on one label.
+                        properties:
+                          key:
+                            type: string
+                            description: The label's key.
+                            maxLength: 317
+                            x-kubernetes-validations:
+                              - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          operator:
+                            type: string
+                            description: How the label's value relates to the values.
+                            enum:
+                              - In
+                              - NotIn
+                              - Exists
+                              - DoesNotExist
+                          values:
+                            type: array
+                            description: The values for the operators In and NotIn. Omit them for other operators.
+                            maxItems: 32
+                            items:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - key
+                          - operator
+                        x-kubernetes-validations:
+                          - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                            message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                          - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                            message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                      x-kubernetes-list-type: atomic
                 encapsulation:
                   type: string
                   description: The encapsulation of the tunnels between nodes.
@@ -741,6 +801,9 @@ spec:
                 - rule: "(has(self.role) ? self.role : 'Primary') == (has(oldSelf.role) ? oldSelf.role : 'Primary')"
                   fieldPath: .role
                   message: "can't be changed, and a missing role means Primary: write the role that the NetworkConfig has now, or uninstall Subnetes and install it in the other role"
+                - rule: "!has(self.nodeSelector) || (has(self.role) && self.role == 'Secondary')"
+                  fieldPath: .nodeSelector
+                  message: "is only for the role Secondary: remove the field, and give the other nodes the label subnetes.io/foreign"
                 - rule: "!has(self.hybridOverlay) || self.hybridOverlay.port != 4789 || self.encapsulation != 'VXLAN'"
                   fieldPath: .hybridOverlay
                   message: "needs UDP port 4789, and so does encapsulation VXLAN: write encapsulation: Geneve, or another hybridOverlay.port"

@@ -4,6 +4,10 @@
 # Secondary needs the cluster's present ranges in networkConfig.podCidrs and networkConfig.serviceCidrs. You can't change the role later.
 role: ""
 
+# In the role Secondary, Subnetes runs only on the nodes with these labels: key or key=value, several separated by commas.
+# The other nodes get no pod, file or rule. Choose the nodes of the OVN databases among the selected ones.
+nodes: ""
+
 # The image of the Subnetes controller and agent. If tag is empty, the chart's version is used.
 image:
   repository: subnetes

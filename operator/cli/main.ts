@@ -116,6 +116,10 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
   .option('-f, --values <file...>', 'files with values of the Helm chart; flags override them')
   .option('--secondary', "run beside the cluster's network plugin, which keeps eth0 and Services")
   .option(
+    '--nodes <labels>',
+    'with --secondary, run only on the nodes with these labels, as key or key=value (default: all nodes)',
+  )
+  .option(
     '--pod-cidrs <ranges>',
     'address ranges of pods (default: detected, else 10.244.0.0/16, fd00:10:244::/64 or both)',
     list,

@@ -30,6 +30,10 @@ const factors = Object.fromEntries([
   ...[...'KMGTPE'].map((prefix, index) => [`${prefix}i`, 1024 ** (index + 1)]),
 ]);
 
+/** An expression for these factors, and a function that finds the number of a quantity. */
+export const quantityFactors = `fromJson ${JSON.stringify(JSON.stringify(factors))}`;
+export const quantityNumber = 'regexFind "^[+]?([0-9]+[.]?[0-9]*|[.][0-9]+)([eE][-+]?[0-9]{1,2}$)?"';
+
 /** The expression for each container's resources, by the path of its value. */
 const resourcesByPath = [
   ...['controller', 'agent'].map((name) => [`${name}.resources`, `.Values.${name}.resources | default dict`]),
@@ -38,7 +42,7 @@ const resourcesByPath = [
 ];
 
 /** Refuses resources that the API server would refuse halfway through a release. Like the server, it rounds amounts up to thousandths. */
-export const rightResources = `{{- $factors := fromJson ${JSON.stringify(JSON.stringify(factors))} }}
+export const rightResources = `{{- $factors := ${quantityFactors} }}
 {{- $resources := dict }}
 ${resourcesByPath.map(([path, expression]) => `{{- $_ := set $resources "${path}" (${expression}) }}`).join('\n')}
 {{- range $path, $chosen := $resources }}
@@ -49,7 +53,7 @@ ${resourcesByPath.map(([path, expression]) => `{{- $_ := set $resources "${path}
 {{- fail (printf "%s names the unknown resource %q: write cpu or memory" $path $name) }}
 {{- end }}
 {{- $text := $quantity | default 0 | toString | trim }}
-{{- $number := regexFind "^[+]?([0-9]+[.]?[0-9]*|[.][0-9]+)([eE][-+]?[0-9]{1,2}$)?" $text }}
+{{- $number := ${quantityNumber} $text }}
 {{- $factor := get $factors (trimPrefix $number $text) }}
 {{- if not (and $number $factor) }}
 {{- fail (printf "%s.%s.%s is %q, which is no amount: write for example %s" $path $part $name $text (ternary "500m or 2" "128Mi or 1Gi" (eq $name "cpu"))) }}

@@ -12,16 +12,16 @@ import { testedKubernetes } from '../../src/kube/releases.ts';
 import { runbookLink, runbookUrlRule } from '../monitoring/alerts.ts';
 import { podMonitor, prometheusRule } from '../monitoring/prometheus-operator.ts';
 import { selectorAdvice, selectorPattern } from '../ovn/databases/selector.ts';
-import { defaultResources, ovnNotes, ovnPlaceholders, ovnVariables, withOvnVariables } from './chart-ovn.ts';
+import { notes } from './chart-notes.ts';
+import { defaultResources, ovnPlaceholders, ovnVariables, withOvnVariables } from './chart-ovn.ts';
 import { resourcesPlaceholder, rightResources, withResources } from './chart-resources.ts';
 import { isSecondary, rightRole } from './chart-role.ts';
-import { valueWarnings } from './chart-warnings.ts';
+import { helpers, rightNodes, withSecondaryPods } from './chart-secondary-pods.ts';
 import { configJob } from './config-job.ts';
 import { type Manifest, toYaml } from './manifest.ts';
-import { installation } from './objects.ts';
+import { unadaptedObjects } from './objects.ts';
 import { type BundledOvnSettings, bundledDatabase, bundledOvn } from './ovn.ts';
 import { dpdkDefaults } from './ovn-dpdk.ts';
-import { userspaceRisk } from './ovn-nodes.ts';
 import { defaultOvnVersion, newInstallationOvnVersion } from './ovn-versions.ts';
 import { nodePaths, programDefaults, secondaryFlag } from './programs.ts';
 import { otherRequests } from './requests.ts';
@@ -32,6 +32,7 @@ import { valuesSchema } from './values-schema.ts';
 const mark = (form: 'text' | 'tree' | 'optional', value: string): never => `⟦${form} ${value}⟧` as never;
 
 const marked: InstallSettings = {
+  nodes: mark('text', 'nodes'),
   image: mark('text', 'image'),
   imagePullPolicy: mark('optional', 'image.pullPolicy'),
   imagePullSecrets: mark('optional', 'imagePullSecrets'),
@@ -96,6 +97,7 @@ const optionalFlags = [
   { flag: '--insecure-ovsdb-tcp', value: 'insecureOvsdbTcp', lines: 1 },
   { flag: '--probe-interval=0', value: 'agent.disableTunnelProbes', lines: 1 },
   { flag: '--northd-check-interval=0', value: 'controller.disableNorthdCheck', lines: 1 },
+  { flag: '--own-nodes=.*', value: 'nodes', lines: 1 },
   { flag: '--log-level', value: 'logLevel', lines: 2 },
   { flag: '--health-address', value: 'metrics.address', lines: 2 },
   ...Object.entries(leaseSettings).map(([name, { flag }]) => ({
@@ -118,8 +120,10 @@ const tokenFields =
 /** The files of the chart by their paths in it. */
 export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, string> {
   // Helm creates the namespace itself, and needs it before the chart.
-  const primary = installation(schemas, marked).filter(({ kind }) => kind !== 'Namespace');
-  const secondary = installation(schemas, { ...marked, role: 'Secondary' }).filter(({ kind }) => kind !== 'Namespace');
+  const primary = unadaptedObjects(schemas, marked).filter(({ kind }) => kind !== 'Namespace');
+  const secondary = unadaptedObjects(schemas, { ...marked, role: 'Secondary' }).filter(
+    ({ kind }) => kind !== 'Namespace',
+  );
   // The programs differ only in a flag, which toTemplate makes conditional.
   const isShared = (manifest: Manifest): boolean =>
     manifest.apiVersion === 'apps/v1' ||
@@ -137,14 +141,15 @@ export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, 
     ],
     [
       'templates/subnetes.yaml',
-      `${rightNamespace}${rightLeaseTimes}${rightResources}${withOwnSecret(toTemplate(all.filter((manifest) => !isDefinition(manifest))))}`,
+      `${rightNamespace}${rightLeaseTimes}${rightResources}${withSecondaryPods(withOwnSecret(toTemplate(all.filter((manifest) => !isDefinition(manifest)))))}`,
     ],
     [
       'templates/role.yaml',
-      `${rightRole}{{- if ${isSecondary} }}\n${onlyIn(secondary)}{{- else }}\n${onlyIn(primary)}{{- end }}\n`,
+      `${rightRole}${rightNodes}{{- if ${isSecondary} }}\n${onlyIn(secondary)}{{- else }}\n${onlyIn(primary)}{{- end }}\n`,
     ],
-    ['templates/ovn.yaml', ovn()],
-    ['templates/network.yaml', network()],
+    ['templates/ovn.yaml', withSecondaryPods(ovn())],
+    ['templates/network.yaml', withSecondaryPods(network())],
+    ['templates/_helpers.tpl', helpers],
     ['templates/monitoring.yaml', rightRunbookUrl + withRunbookUrl(monitoring())],
     ['templates/NOTES.txt', notes],
   ]);
@@ -223,15 +228,7 @@ function toTemplate(manifests: readonly Manifest[]): string {
 /** The term of a node affinity for the selector, as ovn-placement.ts writes it. */
 const selectorTerm = (indent: string, last: string): string => `{{- with .Values.ovn.databaseSelector }}
 ${indent}- matchExpressions:
-{{- range splitList "," . }}
-${indent}    - key: {{ splitList "=" . | first | quote }}
-{{- if contains "=" . }}
-${indent}      operator: In
-${indent}      values: [{{ splitList "=" . | last | quote }}]
-{{- else }}
-${indent}      operator: Exists
-{{- end }}
-{{- end }}
+{{- include "subnetes.expressions" . | nindent ${indent.length + 4} }}
 ${last}
 {{- end }}`;
 
@@ -297,6 +294,9 @@ data:
 {{- if ${isSecondary} }}
 {{- $_ := set $spec "role" "Secondary" }}
 {{- end }}
+{{- with .Values.nodes }}
+{{- $_ := set $spec "nodeSelector" (dict "matchExpressions" (include "subnetes.expressions" . | fromYamlArray)) }}
+{{- end }}
 {{- $labels := dict "app.kubernetes.io/managed-by" "Helm" }}
 {{- $annotations := dict "meta.helm.sh/release-name" .Release.Name "meta.helm.sh/release-namespace" .Release.Namespace "helm.sh/resource-policy" "keep" }}
 {{- $metadata := dict "name" "${defaultName}" "labels" $labels "annotations" $annotations }}
@@ -348,31 +348,6 @@ const monitoring = (): string =>
     )
     .join('');
 
-const notes = `Subnetes {{ .Chart.AppVersion }} is installed. What next:
-  kubectl -n ${systemNamespace} rollout status daemonset/agent
-  kubectl get vpcs,vsub
-{{- if and (or .Values.networkConfig .Values.ovn.databaseNodes .Values.ovn.databaseSelector) (not (.Capabilities.APIVersions.Has "${apiVersion}/NetworkConfig")) }}
-
-A Job creates NetworkConfig ${defaultName}. If the agents do not become ready, see whether it was refused:
-  kubectl -n ${systemNamespace} logs -l app.kubernetes.io/component=network-config
-{{- end }}
-{{- if or .Values.ovn.databaseNodes .Values.ovn.databaseSelector }}
-${ovnNotes}
-{{- if eq (toString .Values.ovn.datapath) "Userspace" }}
-
-Warning: ${userspaceRisk}.
-{{- end }}
-{{- else }}
-
-OVN without the patches of Subnetes has known faults. "subnetes status" names those of your version.
-{{- end }}
-{{- if not (or .Values.networkConfig .Values.ovn.databaseNodes .Values.ovn.databaseSelector) }}
-
-No networkConfig was given, so the controller waits for NetworkConfig ${defaultName}, which says where OVN's databases are.
-{{- end }}
-${valueWarnings}
-`;
-
 /** values.yaml, with a sentence about each value. */
 function values(): string {
   const section = (comment: string, content: object): string =>
@@ -381,6 +356,10 @@ function values(): string {
     section(
       "With Primary, the default, Subnetes is the cluster's network plugin.\nWith Secondary, the present plugin keeps eth0 and Services, and Subnetes gives pods additional interfaces.\nSecondary needs the cluster's present ranges in networkConfig.podCidrs and networkConfig.serviceCidrs. You can't change the role later.",
       { role: '' },
+    ),
+    section(
+      'In the role Secondary, Subnetes runs only on the nodes with these labels: key or key=value, several separated by commas.\nThe other nodes get no pod, file or rule. Choose the nodes of the OVN databases among the selected ones.',
+      { nodes: '' },
     ),
     section("The image of the Subnetes controller and agent. If tag is empty, the chart's version is used.", {
       image: { repository: 'subnetes', tag: '', pullPolicy: '' },

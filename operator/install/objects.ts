@@ -13,7 +13,16 @@ import { bundledOvn } from './ovn.ts';
 import { apiServerConfigMap, programs } from './programs.ts';
 import { rbac } from './rbac.ts';
 import { roleGuard } from './role-guard.ts';
-import { type InstallSettings, installs, isBundled, roleOfSettings, splitHostPort } from './settings.ts';
+import { adaptedToRole, priorityClass, priorityClasses } from './secondary-pods.ts';
+import {
+  type InstallSettings,
+  installs,
+  isBundled,
+  nodeSelectorOf,
+  nodesAdvice,
+  roleOfSettings,
+  splitHostPort,
+} from './settings.ts';
 import { speaker } from './speaker.ts';
 
 /**
@@ -21,6 +30,13 @@ import { speaker } from './speaker.ts';
  * @param schemas the schemas of the kinds (`loadKindSchemas`)
  */
 export function installation(schemas: readonly KindSchema[], settings: InstallSettings = {}): readonly Manifest[] {
+  if (settings.nodes !== undefined && !installs(settings, 'nodeSelection')) throw new TypeError(nodesAdvice.needsRole);
+  return unadaptedObjects(schemas, settings).map((each) => adaptedToRole(each, settings, priorityClasses.installation));
+}
+
+/** The objects before their pods are adapted to the role, which the Helm chart does in its templates. */
+export function unadaptedObjects(schemas: readonly KindSchema[], settings: InstallSettings): readonly Manifest[] {
+  const nodeSelector = nodeSelectorOf(settings);
   const { apiServer, networkConfig, metrics, crds } = settings;
   const role = roleOfSettings(settings);
   const ownsNetwork = installs(settings, 'mainInterface');
@@ -43,6 +59,7 @@ export function installation(schemas: readonly KindSchema[], settings: InstallSe
     ...admissionPolicies(),
     ...(installs(settings, 'foreignWrites') ? [] : speakerLabelOnly()),
     ...(ownsNetwork ? [] : roleGuard(settings)),
+    ...(installs(settings, 'criticalPods') ? [] : [priorityClass(priorityClasses.installation)]),
     ...(apiServer === undefined ? [] : [apiServerAddress(apiServer)]),
     ...(isBundled(settings.ovn) ? bundledOvn(settings.ovn, settings) : []),
     ...programs(settings),
@@ -56,7 +73,7 @@ export function installation(schemas: readonly KindSchema[], settings: InstallSe
             apiVersion,
             kind: 'NetworkConfig',
             metadata: { name: defaultName },
-            spec: ownsNetwork ? networkConfig : { ...networkConfig, role },
+            spec: ownsNetwork ? networkConfig : { ...networkConfig, role, ...(nodeSelector && { nodeSelector }) },
           },
         ]),
   ];

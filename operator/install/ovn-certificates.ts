@@ -1,7 +1,7 @@
 /** The workload that issues the certificates of the bundled OVN, and the rights by which nodes ask it for theirs. */
 import { certificatesHealthPort, chassisAccount, chassisSigner } from '../ovn/identities.ts';
 import type { Manifest } from './manifest.ts';
-import { besideDatabases, onDatabaseNodes } from './ovn-placement.ts';
+import { besideDatabases, onDatabaseNodes, ownNodesArgs } from './ovn-placement.ts';
 import { deployment, granted, metadataOf, ovnPrograms, read, rule } from './ovn-workloads.ts';
 import { programContainer } from './programs.ts';
 import { ovnResources } from './requests.ts';
@@ -34,7 +34,7 @@ export function certificates(settings: BundledOvnSettings, install: InstallSetti
         name,
         affinity: onDatabaseNodes(settings),
         tolerations: besideDatabases(settings),
-        container: programContainer('ovn', install),
+        container: { ...programContainer('ovn', install), ...(install.nodes && { args: ownNodesArgs(install) }) },
         resources: ovnResources(settings, 'certificates'),
         healthPort: certificatesHealthPort,
       },

@@ -6,7 +6,7 @@ import { autoscalerAnnotations } from '../ovn/databases/node-marks.ts';
 import { databaseLabel } from '../ovn/databases/plan.ts';
 import { recordRef } from '../ovn/databases/record.ts';
 import type { Manifest } from './manifest.ts';
-import { besideDatabases, onEligibleNodes } from './ovn-placement.ts';
+import { besideDatabases, onEligibleNodes, ownNodesArgs } from './ovn-placement.ts';
 import { deployment, granted, metadataOf, ovnPrograms, read, rule } from './ovn-workloads.ts';
 import { programContainer } from './programs.ts';
 import { ovnResources } from './requests.ts';
@@ -27,7 +27,11 @@ export function keeper(settings: BundledOvnSettings, install: InstallSettings): 
   const { databaseNodes = [], databaseSelector = '' } = settings;
   const container = {
     ...programContainer(name, install),
-    args: [`--nodes=${databaseNodes.map((node) => node.name).join(',')}`, `--selector=${databaseSelector}`],
+    args: [
+      `--nodes=${databaseNodes.map((node) => node.name).join(',')}`,
+      `--selector=${databaseSelector}`,
+      ...ownNodesArgs(install),
+    ],
   };
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadataOf(ovnPrograms.central) },

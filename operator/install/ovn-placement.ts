@@ -1,8 +1,8 @@
 /** Where the pods of the bundled databases and of their helpers run. */
 import { databaseLabel } from '../ovn/databases/plan.ts';
-import { requirementsOf } from '../ovn/databases/selector.ts';
+import { expressionsOf } from '../ovn/databases/selector.ts';
 import { notForeign, onNodes, programDefaults } from './programs.ts';
-import type { BundledOvnSettings } from './settings.ts';
+import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 
 /** An `affinity` for the named nodes, and for those that meet a selector. */
 function namedOr({ databaseNodes = [] }: BundledOvnSettings, selector: string | undefined) {
@@ -10,10 +10,7 @@ function namedOr({ databaseNodes = [] }: BundledOvnSettings, selector: string | 
     matchFields: [{ key: 'metadata.name', operator: 'In', values: [name] }],
     matchExpressions: [notForeign],
   }));
-  const matchExpressions = (selector === undefined ? [] : requirementsOf(selector)).map(({ key, value }) =>
-    value === undefined ? { key, operator: 'Exists' } : { key, operator: 'In', values: [value] },
-  );
-  const selected = selector === undefined ? [] : [{ matchExpressions: [...matchExpressions, notForeign] }];
+  const selected = selector ? [{ matchExpressions: [...expressionsOf(selector), notForeign] }] : [];
   return onNodes([...named, ...selected]);
 }
 
@@ -22,6 +19,9 @@ export const onDatabaseNodes = (settings: BundledOvnSettings) => namedOr(setting
 
 /** The nodes that may hold them. */
 export const onEligibleNodes = (settings: BundledOvnSettings) => namedOr(settings, settings.databaseSelector);
+
+/** The flag of `ovn-keeper` and `ovn-certificates` in an installation that is confined to some nodes. */
+export const ownNodesArgs = ({ nodes }: InstallSettings): readonly string[] => (nodes ? [`--own-nodes=${nodes}`] : []);
 
 const unreachable = 'node.kubernetes.io/unreachable';
 

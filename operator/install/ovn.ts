@@ -11,6 +11,7 @@ import { dpdkSwitch } from './ovn-dpdk.ts';
 import { keeper } from './ovn-keeper.ts';
 import { openVSwitch, ovnController, removal } from './ovn-nodes.ts';
 import { daemonSet } from './ovn-workloads.ts';
+import { adaptedToRole, priorityClasses } from './secondary-pods.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 import { stateIdentity } from './state-identity.ts';
 
@@ -45,5 +46,5 @@ export function bundledOvnRemoval(
   install: InstallSettings = {},
   cluster?: string,
 ): Manifest {
-  return daemonSet(removal(settings, install, cluster), install);
+  return adaptedToRole(daemonSet(removal(settings, install, cluster), install), install, priorityClasses.removal);
 }

@@ -143,6 +143,14 @@ export const agentMemory = ['--optimize-for-size', '--v8-pool-size=1'] as const;
 /** Its environment. Otherwise glibc gives each thread memory of its own, and keeps it (mallopt(3)). */
 export const agentEnvironment = { MALLOC_ARENA_MAX: '1' } as const;
 
+/** ovn-trace reads its certificates from files. With an emptyDir volume for them, `kubectl drain` would refuse the controller's node. */
+const controllerEnvironment = { TMPDIR: '/dev/shm' } as const;
+
+const environments: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  controller: controllerEnvironment,
+  agent: agentEnvironment,
+};
+
 const memoryFlags: Readonly<Record<string, readonly string[]>> = { controller: controllerMemory, agent: agentMemory };
 
 const labelsOf = (component: string) => ({ ...installationLabels, [componentLabel]: component });
@@ -168,8 +176,12 @@ function controller(settings: InstallSettings): readonly Manifest[] {
       apiVersion: 'policy/v1',
       kind: 'PodDisruptionBudget',
       metadata,
-      // A budget for a single controller would block every drain of its node.
-      spec: { minAvailable: chosen.replicas === 1 ? 0 : 1, selector: selectorOf('controller') },
+      spec: {
+        // A budget blocks the drain of the last controller's node, for ever if no second controller can start.
+        minAvailable: chosen.replicas !== 1 && installs(settings, 'criticalPods') ? 1 : 0,
+        unhealthyPodEvictionPolicy: 'AlwaysAllow',
+        selector: selectorOf('controller'),
+      },
     },
     {
       apiVersion: 'apps/v1',
@@ -212,7 +224,6 @@ function controller(settings: InstallSettings): readonly Manifest[] {
                   ...(settings.controller?.disableNorthdCheck === true ? ['--northd-check-interval=0'] : []),
                 ],
                 resources: chosen.resources,
-                volumeMounts: [{ name: 'temporary', mountPath: '/tmp' }],
                 securityContext: {
                   allowPrivilegeEscalation: false,
                   readOnlyRootFilesystem: true,
@@ -220,8 +231,6 @@ function controller(settings: InstallSettings): readonly Manifest[] {
                 },
               },
             ],
-            // Certificates for ovn-trace, which reads them from files.
-            volumes: [{ name: 'temporary', emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } }],
           },
         },
       },
@@ -333,7 +342,7 @@ export function programContainer(name: string, settings: InstallSettings) {
     env: [
       { name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
       ...apiServerEnvironment,
-      ...Object.entries(name === 'agent' ? agentEnvironment : {}).map(([key, value]) => ({ name: key, value })),
+      ...Object.entries(environments[name] ?? {}).map(([key, value]) => ({ name: key, value })),
     ],
   };
 }

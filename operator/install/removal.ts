@@ -18,7 +18,8 @@ import {
   pullSecrets,
 } from './programs.ts';
 import { dropInFolderAnnotation, roleGuardName, roleGuardTypes } from './role-guard.ts';
-import type { InstallSettings } from './settings.ts';
+import { adaptedToRole, priorityClass, priorityClasses } from './secondary-pods.ts';
+import { type InstallSettings, installs } from './settings.ts';
 
 /** Name of all objects of the uninstallation. */
 export const removalName = 'uninstall';
@@ -40,8 +41,24 @@ const metadata = {
 };
 const clusterMetadata = { name: `subnetes-${removalName}`, labels: metadata.labels };
 
-/** The objects of the uninstallation. The Job tolerates every taint, so it must be kept off the nodes that are `down`. */
-export function removal(settings: InstallSettings = {}, down: readonly string[] = []): readonly Manifest[] {
+/**
+ * The objects of the uninstallation. The Job tolerates every taint, so it must be kept off the nodes that are `down`.
+ * Without settings the role is unknown, so the pods are those of the secondary role, which preempt none.
+ */
+export function removal(
+  settings: InstallSettings = { role: 'Secondary' },
+  down: readonly string[] = [],
+): readonly Manifest[] {
+  if (installs(settings, 'criticalPods')) return objects(settings, down);
+  // A node's cleaner starts while the agent still runs. Without requests, it also fits on a full node.
+  const withoutRequests = { ...settings, agent: { resources: settings.jobs?.resources ?? {} } };
+  return [
+    priorityClass(priorityClasses.removal),
+    ...objects(withoutRequests, down).map((each) => adaptedToRole(each, settings, priorityClasses.removal)),
+  ];
+}
+
+function objects(settings: InstallSettings, down: readonly string[]): readonly Manifest[] {
   const { labels } = metadata;
   const annotations = { [dropInFolderAnnotation]: pathsOf(settings).configurations };
   const subjects = [{ kind: 'ServiceAccount', name: removalName, namespace: systemNamespace }];

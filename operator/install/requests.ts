@@ -1,4 +1,6 @@
 /** What the containers request, apart from controller and agent (programs.ts). The defaults fit 1,000 pods. */
+
+import { amountOf } from '../../src/manifests/server/defaults.ts';
 import type { BundledOvnSettings, ContainerResources, OvnContainer } from './settings.ts';
 
 /** Every new pod waits for ovn-northd, and on a crowded node its share of the processors follows its request. */
@@ -36,3 +38,9 @@ export const withRequests = (
 /** The same for a container of the bundled OVN. */
 export const ovnResources = ({ resources }: BundledOvnSettings, name: OvnContainer): ContainerResources =>
   withRequests(ovnRequests[name], resources?.[name]);
+
+/** A quantity in bytes or cores. */
+export function numberOf(quantity: string | number): number {
+  const amount = amountOf(String(quantity));
+  return Number.parseInt(amount, 10) / (amount.endsWith('m') ? 1000 : 1);
+}

@@ -2,8 +2,10 @@
 
 import { parseArgs } from 'node:util';
 import packageFile from '../../package.json' with { type: 'json' };
+import { foreignLabel, type LabelSelector } from '../../src/api/index.ts';
 import type { NetworkConfigSpecProps } from '../../src/constructs/network-config.ts';
 import { type Role, type RoleFeature, roleHas, roleIn } from '../../src/model/role.ts';
+import { expressionsOf } from '../ovn/databases/selector.ts';
 import type { BundledOvnVersion } from './ovn-versions.ts';
 
 /** The names of the containers of `ovn-central`. */
@@ -48,6 +50,8 @@ export const isBundled = (ovn: BundledOvnSettings | undefined): ovn is BundledOv
 export interface InstallSettings {
   /** With `Secondary`, another network plugin keeps eth0 and Services. Default: the role in `networkConfig`, else `Primary`. */
   readonly role?: Role;
+  /** In the role `Secondary`, the labels of the nodes that run Subnetes: `key` or `key=value`, several separated by commas. Default: all nodes. */
+  readonly nodes?: string;
   /** Container image of both programs (`make image` builds it); default `subnetes:VERSION`. */
   readonly image?: string;
   /**
@@ -149,6 +153,20 @@ export const roleOfSettings = ({ role, networkConfig }: InstallSettings): Role =
 /** Whether an installation with these settings has a feature. */
 export const installs = (settings: InstallSettings, feature: RoleFeature): boolean =>
   roleHas(roleOfSettings(settings), feature);
+
+/** `spec.nodeSelector` of the NetworkConfig. */
+export const nodeSelectorOf = ({ nodes }: InstallSettings): LabelSelector | undefined =>
+  nodes === undefined ? undefined : { matchExpressions: expressionsOf(nodes) };
+
+/** What the command and the Helm chart say about a wrong choice of nodes. */
+export const nodesAdvice = {
+  needsRole: `only the role Secondary can be confined to some nodes: give --secondary (Helm: role), or give the other nodes the label ${foreignLabel}`,
+  notInConfig: 'networkConfig.nodeSelector would not place the pods of Subnetes: set the value nodes instead',
+  isLost:
+    'the NetworkConfig confines Subnetes to some nodes: repeat their labels in --nodes (Helm: nodes), or write kubernetes.io/os=linux for all nodes',
+  leavesOut: (nodes: string): string =>
+    `the selector leaves out ${nodes}, where Subnetes runs: add the labels there, install, and then remove the labels, so that the agent can withdraw`,
+} as const;
 
 /** The settings of the Lease, with the controller's flag for each and its default. */
 export const leaseSettings = {

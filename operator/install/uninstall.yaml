@@ -1,4 +1,14 @@
 # Generated from crds/schemas and operator/install by `make generate`: do not edit.
+apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata:
+  name: subnetes-uninstall
+  labels:
+    app.kubernetes.io/part-of: subnetes
+value: 1000000000
+preemptionPolicy: Never
+description: Pods of Subnetes wait for free room, and never preempt other pods.
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -197,7 +207,7 @@ spec:
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
       hostPID: true
-      priorityClassName: system-node-critical
+      priorityClassName: subnetes-uninstall
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -273,8 +283,9 @@ spec:
             - "9462"
           resources:
             requests:
-              cpu: 50m
-              memory: 100Mi
+              memory: "0"
+            limits:
+              memory: 1024Mi
           securityContext:
             privileged: true
           volumeMounts:
@@ -387,3 +398,9 @@ spec:
             capabilities:
               drop:
                 - ALL
+          resources:
+            requests:
+              memory: "0"
+            limits:
+              memory: 1024Mi
+      priorityClassName: subnetes-uninstall

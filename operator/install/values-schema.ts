@@ -34,6 +34,7 @@ const switched = object<Part<'crds'>>({ enabled: flag }, { example: '{enabled: t
 /** All values. The rules of NetworkConfig check `networkConfig`. */
 export const valuesShape: Shape = object<ValuesFile>({
   role: oneOf('Primary', 'Secondary'),
+  nodes: { ...text, example: 'labels as one text, such as pool=trial' },
   image: object<Part<'image'>>(
     {
       repository: text,

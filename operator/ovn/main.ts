@@ -6,6 +6,7 @@ import { componentLabel } from '../install/programs.ts';
 import { commonFlags, createLog, HealthServer, onShutdown, readFlags, watchProblem } from '../process/index.ts';
 import { CertificateKeeper } from './certificate-keeper.ts';
 import { ChassisSigner } from './chassis-signer.ts';
+import { expressionsOf, ownNodesFlag } from './databases/selector.ts';
 import { certificatesComponent, certificatesHealthPort } from './identities.ts';
 import { StaleChassis } from './stale-chassis.ts';
 import { Strays } from './strays.ts';
@@ -15,7 +16,7 @@ import { type Node, readinessOf } from './workloads.ts';
 const { values } = readFlags('ovn', {
   summary: 'Issues and renews the certificates of the bundled OVN.',
   example: '--log-level=debug',
-  options: commonFlags,
+  options: { ...commonFlags, ...ownNodesFlag },
 });
 const log = createLog({
   format: process.stderr.isTTY ? 'plain' : 'json',
@@ -46,7 +47,8 @@ const keeper = new CertificateKeeper({ client, labels: { [componentLabel]: certi
 const signer = new ChassisSigner({ client, authorities: () => keeper.authorities, log });
 const upgrader = new Upgrader({ client, nodes, log });
 const ownNode = process.env.NODE_NAME ?? '';
-const stale = new StaleChassis({ client, nodes, ownNode, tls: () => keeper.materialOf('ovn'), log });
+const selector = { matchExpressions: expressionsOf(values['own-nodes']) };
+const stale = new StaleChassis({ client, nodes, selector, ownNode, tls: () => keeper.materialOf('ovn'), log });
 const ready = {
   secrets: () => (keeper.authorities ? undefined : 'the certificates are not issued yet'),
   watches: () =>

@@ -2,6 +2,8 @@
  * Deletes each chassis that has no Node, or a foreign one. The controller can't, because it reaches the bundled southbound database through the relay, where only a
  * chassis may delete itself. A stale chassis would keep its address from the next node that gets it.
  */
+
+import type { LabelSelector } from '../../src/api/index.ts';
 import { nodes } from '../../src/kube/built-in.ts';
 import { KeyedQueue, type KubeClient, KubeError, type Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
@@ -20,6 +22,8 @@ const lookEveryMs = 60_000;
 export interface StaleChassisOptions {
   readonly client: KubeClient;
   readonly nodes: Reflector<Node>;
+  /** The nodes to which the installation is confined. */
+  readonly selector?: LabelSelector;
   /** This program's node. No firewall is in the way to its member. */
   readonly ownNode: string;
   readonly tls: () => Promise<TlsMaterial>;
@@ -89,12 +93,12 @@ export class StaleChassis {
 
   /** The watch may lag behind a new Node, so the server has the last word. */
   async #hasNode(name: string): Promise<boolean> {
-    const { client, nodes: known } = this.#options;
+    const { client, nodes: known, selector } = this.#options;
     const node = known.get(name);
-    if (node && !hasForeignLabels(node.metadata.labels)) return true;
+    if (node && !hasForeignLabels(node.metadata.labels, selector)) return true;
     if (!/^[a-z0-9][a-z0-9.-]*$/.test(name)) return false;
     try {
-      return !hasForeignLabels((await client.get(nodes, { name })).metadata.labels);
+      return !hasForeignLabels((await client.get(nodes, { name })).metadata.labels, selector);
     } catch (error) {
       if (error instanceof KubeError && error.status === 404) return false;
       throw error;

@@ -14,6 +14,10 @@ export interface NetworkConfigSpecProps {
    */
   readonly role?: 'Primary' | 'Secondary';
   /**
+   * In the role Secondary, the nodes on which Subnetes runs. The default is all nodes. Change it only with subnetes install --nodes or the Helm value nodes, which also place the pods of Subnetes.
+   */
+  readonly nodeSelector?: LabelSelector;
+  /**
    * The encapsulation of the tunnels between nodes. Default: "Geneve".
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';

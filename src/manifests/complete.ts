@@ -1,5 +1,6 @@
 /** Fills in what the API server and controllers would add to an object of a manifest, so that the translations can read it. */
 import { type KindName, kinds } from '../api/index.ts';
+import { anyNode } from '../model/own-nodes.ts';
 import { type SourceKind, sources } from '../model/sources.ts';
 import { defaulted } from './server/defaults.ts';
 import { groupOf, isWorkload, knownKind, type ManifestObject } from './server/kinds.ts';
@@ -18,8 +19,9 @@ export interface StoredObject extends ManifestObject {
 
 /** Objects that exist in manifests only are younger than every stored one. */
 const youngest = '9999-01-01T00:00:00Z';
-/** Pods of manifests run somewhere: which node it is does not matter. */
-export const anyNode = 'any-node';
+
+export { anyNode };
+
 /** More pods of one workload would say nothing new. */
 const mostPods = 1000;
 

@@ -1,12 +1,26 @@
 /** The nodes on which Subnetes runs, and the others. */
-import type { Derivation } from '../store/store.ts';
+
+import { defaultName, type LabelSelector } from '../api/index.ts';
+import type { Derivation, World } from '../store/store.ts';
 import type { Inputs } from './facts.ts';
 import { hasForeignLabels } from './hybrid/foreign-nodes.ts';
+
+/** The node of pods that exist only in manifests. It stands for any of our nodes, whatever labels these need. */
+export const anyNode = 'any-node';
+
+/** A derivation, so that other edits of the NetworkConfig concern no node. */
+const nodeSelector: Derivation<Inputs, LabelSelector | undefined> = {
+  name: 'ownNodeSelector',
+  compute: (world) => world.get('NetworkConfig', defaultName)?.spec.nodeSelector,
+};
 
 /** Whether a node runs no OVN. A derivation of its own, so that other changes of the Node concern no pod. */
 export const isForeign: Derivation<Inputs, boolean> = {
   name: 'isForeign',
-  compute: (world, node) => hasForeignLabels(world.get('Node', node)?.labels),
+  compute(world, name) {
+    const node = world.get('Node', name);
+    return node !== undefined && name !== anyNode && hasForeignLabels(node.labels, world.derive(nodeSelector, ''));
+  },
 };
 
 /** Whether Subnetes has been taken off a node. The label alone may be a mistake, so the NodeNetwork must be gone too. */
@@ -26,3 +40,12 @@ export const ownNodes: Derivation<Inputs, readonly string[]> = {
   name: 'ownNodes',
   compute: (world) => world.all('Node').filter((node) => !world.derive(isForeign, node)),
 };
+
+/** Tells the owner of a pod on a foreign node, who may not read the NetworkConfig, where the pod must run. */
+export function placementAdvice(world: World<Inputs>): string {
+  const labels = (world.derive(nodeSelector, '')?.matchExpressions ?? [])
+    .filter(({ operator }) => operator === 'In' || operator === 'Exists')
+    .map(({ key, values }) => (values?.length ? `${key}=${values[0]}` : key));
+  const nodes = labels.length > 0 ? `with the labels ${labels.join(',')}` : 'that run Subnetes';
+  return `Create the pod again with a nodeSelector or an affinity for the nodes ${nodes}.`;
+}

@@ -3,7 +3,7 @@
  * (Secondary). This file has the only table of each role's features. Other code asks for a feature by name, and never compares roles.
  */
 import { ownProxyName, proxyNameLabel } from '../api/group.ts';
-import { defaultName, type NetworkConfigSpec } from '../api/index.ts';
+import { defaultName, type NetworkConfig, type NetworkConfigSpec } from '../api/index.ts';
 import type { Derivation, World } from '../store/store.ts';
 import type { Inputs } from './facts.ts';
 import { type Finding, noNetworkConfig } from './verdict.ts';
@@ -26,6 +26,10 @@ const features = {
   },
   /** The container runtime calls our CNI plugin after another plugin, through a drop-in file. */
   dropIn: { role: 'Secondary' },
+  /** No pod starts without our pods, so they may preempt others, and the last controller holds up a drain. */
+  criticalPods: { role: 'Primary' },
+  /** The installation can be confined to the nodes with some labels. */
+  nodeSelection: { role: 'Secondary' },
   /** The controller creates the Vpc and the Subnet named default. */
   defaultNetwork: { role: 'Primary' },
   /** Subnetes replaces kube-proxy. Otherwise it serves only Services that are labelled for it, and only inside Vpcs. */
@@ -186,6 +190,10 @@ export function roleMismatch(flag: Role, spec: { readonly role?: Role | undefine
     message: `Subnetes changes nothing, because it was started with --role=${flag} and the NetworkConfig ${stored}. If the NetworkConfig is wrong, delete it and create it again with spec.role: ${flag}. If the flag is wrong, apply the installation's manifests again with the role ${roleIn(spec)}.`,
   };
 }
+
+/** What a controller in the wrong role has written on the NetworkConfig. */
+export const reportedRoleMismatch = (config: Pick<NetworkConfig, 'status'> | undefined): string | undefined =>
+  config?.status?.conditions?.find(({ reason }) => reason === 'RoleMismatch')?.message;
 
 /** The finding of every kind while there is no NetworkConfig. Only the primary role works with an empty one. */
 export function missingConfig(world: World<Inputs>): Finding {

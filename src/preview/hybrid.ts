@@ -4,7 +4,8 @@ import type { StoredObject } from '../manifests/complete.ts';
 import type { Inputs } from '../model/facts.ts';
 import { describePeer, hybridState, hybridVpc, peerAt } from '../model/hybrid/hybrid-overlay.ts';
 import { addressedPodsOfNode } from '../model/indexes.ts';
-import { isForeign } from '../model/own-nodes.ts';
+import { isForeign, placementAdvice } from '../model/own-nodes.ts';
+import { hasFeature } from '../model/role.ts';
 import { isInRanges, parseCidr, parseCidrs } from '../net/cidr.ts';
 import type { World } from '../store/store.ts';
 
@@ -57,6 +58,11 @@ export function disconnection(
 ): (Pick<HybridOverlayOmission, 'message'> & { readonly reason: string }) | undefined {
   if (!world.derive(isForeign, node) || world.derive(hybridState, '')?.peers.some(({ name }) => name === node))
     return undefined;
+  if (!hasFeature(world, 'hybridOverlay'))
+    return {
+      reason: 'NotConnected',
+      message: `Subnetes does not run on node ${node}, so a pod there has no interface in a Vpc. ${placementAdvice(world)}`,
+    };
   const config = objects?.get(`NetworkConfig/${defaultName}`) as NetworkConfig | undefined;
   const said = config?.status?.hybridOverlay?.omitted?.find(({ name }) => name === node);
   if (said) return { reason: said.reason, message: said.message };

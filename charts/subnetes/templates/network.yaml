@@ -21,6 +21,9 @@ data:
 {{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
 {{- $_ := set $spec "role" "Secondary" }}
 {{- end }}
+{{- with .Values.nodes }}
+{{- $_ := set $spec "nodeSelector" (dict "matchExpressions" (include "subnetes.expressions" . | fromYamlArray)) }}
+{{- end }}
 {{- $labels := dict "app.kubernetes.io/managed-by" "Helm" }}
 {{- $annotations := dict "meta.helm.sh/release-name" .Release.Name "meta.helm.sh/release-namespace" .Release.Namespace "helm.sh/resource-policy" "keep" }}
 {{- $metadata := dict "name" "default" "labels" $labels "annotations" $annotations }}
@@ -107,6 +110,9 @@ spec:
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
       restartPolicy: Never
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -120,6 +126,9 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
 {{- toYaml .Values.controller.tolerations | nindent 8 }}
       securityContext:
@@ -188,7 +197,7 @@ spec:
             - name: OBJECT
               value: {{ toJson $config | replace "$" "$$" | quote }}
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "50Mi")) ((.Values.jobs | default dict).resources | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "50Mi")) ((.Values.jobs | default dict).resources | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

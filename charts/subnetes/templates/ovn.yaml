@@ -283,7 +283,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -299,20 +303,18 @@ spec:
                 matchExpressions:
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
 {{- end }}
 {{- with .Values.ovn.databaseSelector }}
               - matchExpressions:
-{{- range splitList "," . }}
-                  - key: {{ splitList "=" . | first | quote }}
-{{- if contains "=" . }}
-                    operator: In
-                    values: [{{ splitList "=" . | last | quote }}]
-{{- else }}
-                    operator: Exists
-{{- end }}
-{{- end }}
+{{- include "subnetes.expressions" . | nindent 18 }}
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
 {{- end }}
       tolerations:
         - key: node.kubernetes.io/not-ready
@@ -380,6 +382,9 @@ spec:
           args:
             - --nodes={{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }},{{ end }}{{ $node.name }}{{ end }}
             - --selector={{ .Values.ovn.databaseSelector }}
+{{- if .Values.nodes }}
+            - --own-nodes={{ .Values.nodes }}
+{{- end }}
           livenessProbe:
             httpGet:
               host: 127.0.0.1
@@ -396,7 +401,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).keeper | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).keeper | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -594,7 +599,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -610,12 +619,18 @@ spec:
                 matchExpressions:
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
 {{- end }}
               - matchExpressions:
                   - key: subnetes.io.node-restriction.kubernetes.io/databases
                     operator: Exists
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -679,6 +694,10 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+          args:
+{{- if .Values.nodes }}
+            - --own-nodes={{ .Values.nodes }}
+{{- end }}
           livenessProbe:
             httpGet:
               host: 127.0.0.1
@@ -695,7 +714,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).certificates | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).certificates | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -799,7 +818,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -815,12 +838,18 @@ spec:
                 matchExpressions:
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
 {{- end }}
               - matchExpressions:
                   - key: subnetes.io.node-restriction.kubernetes.io/databases
                     operator: Exists
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
@@ -896,7 +925,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northbound | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northbound | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -968,7 +997,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).southbound | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).southbound | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1040,7 +1069,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "200m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northd | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "200m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northd | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1096,7 +1125,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "150Mi")) ((.Values.ovn.resources | default dict).relay | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "150Mi")) ((.Values.ovn.resources | default dict).relay | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1156,7 +1185,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 60
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -1170,6 +1203,9 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
         - operator: Exists
       automountServiceAccountToken: true
@@ -1222,7 +1258,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.ovn.resources | default dict).ovsdb | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.ovn.resources | default dict).ovsdb | default dict))) | nindent 12 }}
           securityContext:
             privileged: true
 {{- if .Values.image.pullPolicy }}
@@ -1267,7 +1303,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).vswitchd | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).vswitchd | default dict))) | nindent 12 }}
           securityContext:
             privileged: true
           readinessProbe:
@@ -1325,7 +1361,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -1339,6 +1379,9 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
         - operator: Exists
       automountServiceAccountToken: true
@@ -1406,7 +1449,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).controller | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).controller | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1468,7 +1511,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
         subnetes.io/dpdk: "true"
@@ -1483,6 +1530,9 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
         - operator: Exists
       automountServiceAccountToken: false
@@ -1536,7 +1586,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "1" "memory" "256Mi")) ((.Values.dpdk | default dict).resources | default dict) (ternary (dict) (dict "limits" (dict (print "hugepages-" ((.Values.dpdk).hugePageSize | default "2Mi")) (printf "%vGi" ((.Values.dpdk).memoryGiB | default 2)))) (eq ((.Values.dpdk).hugePageSize | default "2Mi") "None")) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "1" "memory" "256Mi")) ((.Values.dpdk | default dict).resources | default dict) (ternary (dict) (dict "limits" (dict (print "hugepages-" ((.Values.dpdk).hugePageSize | default "2Mi")) (printf "%vGi" ((.Values.dpdk).memoryGiB | default 2)))) (eq ((.Values.dpdk).hugePageSize | default "2Mi") "None")))) | nindent 12 }}
           securityContext:
             privileged: true
 {{- if .Values.image.pullPolicy }}
@@ -1783,7 +1833,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -1799,20 +1853,18 @@ spec:
                 matchExpressions:
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
 {{- end }}
 {{- with .Values.ovn.databaseSelector }}
               - matchExpressions:
-{{- range splitList "," . }}
-                  - key: {{ splitList "=" . | first | quote }}
-{{- if contains "=" . }}
-                    operator: In
-                    values: [{{ splitList "=" . | last | quote }}]
-{{- else }}
-                    operator: Exists
-{{- end }}
-{{- end }}
+{{- include "subnetes.expressions" . | nindent 18 }}
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
 {{- end }}
       tolerations:
         - key: node.kubernetes.io/not-ready
@@ -1880,6 +1932,9 @@ spec:
           args:
             - --nodes={{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }},{{ end }}{{ $node.name }}{{ end }}
             - --selector={{ .Values.ovn.databaseSelector }}
+{{- if .Values.nodes }}
+            - --own-nodes={{ .Values.nodes }}
+{{- end }}
           livenessProbe:
             httpGet:
               host: 127.0.0.1
@@ -1896,7 +1951,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).keeper | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).keeper | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2094,7 +2149,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -2110,12 +2169,18 @@ spec:
                 matchExpressions:
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
 {{- end }}
               - matchExpressions:
                   - key: subnetes.io.node-restriction.kubernetes.io/databases
                     operator: Exists
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -2179,6 +2244,10 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+          args:
+{{- if .Values.nodes }}
+            - --own-nodes={{ .Values.nodes }}
+{{- end }}
           livenessProbe:
             httpGet:
               host: 127.0.0.1
@@ -2195,7 +2264,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).certificates | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).certificates | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2299,7 +2368,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -2315,12 +2388,18 @@ spec:
                 matchExpressions:
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
 {{- end }}
               - matchExpressions:
                   - key: subnetes.io.node-restriction.kubernetes.io/databases
                     operator: Exists
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
@@ -2396,7 +2475,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northbound | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northbound | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2468,7 +2547,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).southbound | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).southbound | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2540,7 +2619,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "200m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northd | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "200m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northd | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2596,7 +2675,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "150Mi")) ((.Values.ovn.resources | default dict).relay | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "150Mi")) ((.Values.ovn.resources | default dict).relay | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2656,7 +2735,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 60
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -2670,6 +2753,9 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
         - operator: Exists
       automountServiceAccountToken: true
@@ -2725,7 +2811,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.ovn.resources | default dict).ovsdb | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.ovn.resources | default dict).ovsdb | default dict))) | nindent 12 }}
           securityContext:
             privileged: true
 {{- if .Values.image.pullPolicy }}
@@ -2773,7 +2859,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).vswitchd | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).vswitchd | default dict))) | nindent 12 }}
           securityContext:
             privileged: true
           readinessProbe:
@@ -2835,7 +2921,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -2849,6 +2939,9 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
         - operator: Exists
       automountServiceAccountToken: true
@@ -2916,7 +3009,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).controller | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).controller | default dict))) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2978,7 +3071,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
         subnetes.io/dpdk: "true"
@@ -2993,6 +3090,9 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
         - operator: Exists
       automountServiceAccountToken: false
@@ -3046,7 +3146,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "1" "memory" "256Mi")) ((.Values.dpdk | default dict).resources | default dict) (ternary (dict) (dict "limits" (dict (print "hugepages-" ((.Values.dpdk).hugePageSize | default "2Mi")) (printf "%vGi" ((.Values.dpdk).memoryGiB | default 2)))) (eq ((.Values.dpdk).hugePageSize | default "2Mi") "None")) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "1" "memory" "256Mi")) ((.Values.dpdk | default dict).resources | default dict) (ternary (dict) (dict "limits" (dict (print "hugepages-" ((.Values.dpdk).hugePageSize | default "2Mi")) (printf "%vGi" ((.Values.dpdk).memoryGiB | default 2)))) (eq ((.Values.dpdk).hugePageSize | default "2Mi") "None")))) | nindent 12 }}
           securityContext:
             privileged: true
 {{- if .Values.image.pullPolicy }}

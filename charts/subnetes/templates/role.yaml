@@ -39,6 +39,40 @@
 {{- else if has "Secondary" $installed }}
 {{- fail "Subnetes runs beside another network plugin in this cluster, and these values would replace that plugin: set role to Secondary" }}
 {{- end }}
+{{- if (.Values.networkConfig | default dict).nodeSelector }}
+{{- fail "networkConfig.nodeSelector would not place the pods of Subnetes: set the value nodes instead" }}
+{{- end }}
+{{- if .Values.nodes }}
+{{- if not (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+{{- fail "only the role Secondary can be confined to some nodes: give --secondary (Helm: role), or give the other nodes the label subnetes.io/foreign" }}
+{{- end }}
+{{- if not (regexMatch "^[A-Za-z0-9][A-Za-z0-9./_-]*(=[A-Za-z0-9._-]+)?(,[A-Za-z0-9][A-Za-z0-9./_-]*(=[A-Za-z0-9._-]+)?)*$" .Values.nodes) }}
+{{- fail "nodes: write key or key=value, and separate several by commas, as in pool=system" }}
+{{- end }}
+{{- if not .Values.networkConfig }}
+{{- fail "the controller learns the value nodes from the NetworkConfig: set networkConfig too" }}
+{{- end }}
+{{- $hasAgent := dict }}
+{{- range (lookup "v1" "Pod" "subnetes-system" "").items }}
+{{- if and .spec.nodeName (not .metadata.deletionTimestamp) (eq (dig "labels" "app.kubernetes.io/component" "" .metadata) "agent") }}
+{{- $_ := set $hasAgent .spec.nodeName true }}
+{{- end }}
+{{- end }}
+{{- range $node := (lookup "v1" "Node" "" "").items }}
+{{- $labels := $node.metadata.labels | default dict }}
+{{- range splitList "," $.Values.nodes }}
+{{- $key := splitList "=" . | first }}
+{{- $matches := and (hasKey $labels $key) (has . (list $key (printf "%s=%s" $key (get $labels $key)))) }}
+{{- if and (hasKey $hasAgent $node.metadata.name) (not $matches) }}
+{{- fail (printf "the selector leaves out node %s, where Subnetes runs: add the labels there, install, and then remove the labels, so that the agent can withdraw" $node.metadata.name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- else if .Capabilities.APIVersions.Has "subnetes.io/v1alpha1/NetworkConfig" }}
+{{- if ((lookup "subnetes.io/v1alpha1" "NetworkConfig" "" "default").spec).nodeSelector }}
+{{- fail "the NetworkConfig confines Subnetes to some nodes: repeat their labels in --nodes (Helm: nodes), or write kubernetes.io/os=linux for all nodes" }}
+{{- end }}
+{{- end }}
 {{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -403,6 +437,32 @@ spec:
   policyName: subnetes-secondary-role
   validationActions:
     - Deny
+---
+apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata:
+  name: subnetes
+  labels:
+    app.kubernetes.io/part-of: subnetes
+value: 1000000000
+preemptionPolicy: Never
+description: Pods of Subnetes wait for free room, and never preempt other pods.
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: controller
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: controller
+spec:
+  minAvailable: 0
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/part-of: subnetes
+      app.kubernetes.io/component: controller
 {{- else }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -654,4 +714,20 @@ rules:
     verbs:
       - create
       - patch
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: controller
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: controller
+spec:
+  minAvailable: {{ if eq (int .Values.controller.replicas) 1 }}0{{ else }}1{{ end }}
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/part-of: subnetes
+      app.kubernetes.io/component: controller
 {{- end }}

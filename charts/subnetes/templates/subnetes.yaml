@@ -783,21 +783,6 @@ spec:
   validationActions:
     - Deny
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: controller
-  namespace: subnetes-system
-  labels:
-    app.kubernetes.io/part-of: subnetes
-    app.kubernetes.io/component: controller
-spec:
-  minAvailable: {{ if eq (int .Values.controller.replicas) 1 }}0{{ else }}1{{ end }}
-  selector:
-    matchLabels:
-      app.kubernetes.io/part-of: subnetes
-      app.kubernetes.io/component: controller
----
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -836,7 +821,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-cluster-critical
+{{- end }}
       tolerations:
 {{- toYaml .Values.controller.tolerations | nindent 8 }}
 {{- if .Values.controller.nodeSelector }}
@@ -854,6 +843,9 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
               preference:
@@ -907,6 +899,8 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+            - name: TMPDIR
+              value: /dev/shm
 {{- if .Values.metrics.tokenSecret }}
             - name: SUBNETES_METRICS_TOKEN
               valueFrom:
@@ -964,21 +958,13 @@ spec:
             - --northd-check-interval=0
 {{- end }}
           resources:
-{{- toYaml .Values.controller.resources | nindent 12 }}
-          volumeMounts:
-            - name: temporary
-              mountPath: /tmp
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (.Values.controller.resources)) | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-      volumes:
-        - name: temporary
-          emptyDir:
-            medium: Memory
-            sizeLimit: 1Mi
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -1015,7 +1001,11 @@ spec:
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
       hostPID: true
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
@@ -1029,6 +1019,9 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
         - operator: Exists
       containers:
@@ -1114,7 +1107,7 @@ spec:
             - --probe-interval=0
 {{- end }}
           resources:
-{{- toYaml .Values.agent.resources | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (.Values.agent.resources)) | nindent 12 }}
           securityContext:
             privileged: true
           volumeMounts:
@@ -1184,7 +1177,11 @@ spec:
       hostNetwork: true
       dnsPolicy: Default
       terminationGracePeriodSeconds: 15
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+      priorityClassName: subnetes
+{{- else }}
       priorityClassName: system-node-critical
+{{- end }}
       nodeSelector:
         kubernetes.io/os: linux
         subnetes.io/bgp-speaker: "true"
@@ -1199,6 +1196,9 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+{{- with $.Values.nodes }}
+{{- include "subnetes.expressions" . | nindent 18 }}
+{{- end }}
       tolerations:
         - operator: Exists
       securityContext:
@@ -1214,7 +1214,7 @@ spec:
           command:
             - /usr/lib/subnetes/speaker.sh
           resources:
-{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.bgp | default dict).resources | default dict) | toYaml | nindent 12 }}
+{{- include "subnetes.resources" (dict "Values" .Values "resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.bgp | default dict).resources | default dict))) | nindent 12 }}
           securityContext:
             readOnlyRootFilesystem: true
             capabilities:

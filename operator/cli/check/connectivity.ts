@@ -4,14 +4,14 @@ import { writeFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ownProxyName, proxyNameLabel } from '../../../src/api/group.ts';
 import { defaultName, kinds, type NetworkConfig, systemNamespace } from '../../../src/api/index.ts';
-import { nodes, secrets } from '../../../src/kube/built-in.ts';
+import { secrets } from '../../../src/kube/built-in.ts';
 import { roleHas, roleIn } from '../../../src/model/role.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
-import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, isReady } from '../cluster/node-states.ts';
+import { listNodes } from '../cluster/own-nodes.ts';
 import { addressesIn, interfacesOf } from '../cluster/pod-interfaces.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import {
@@ -169,7 +169,7 @@ async function copyPullSecrets(api: Api, { imagePullSecrets }: ProgramImage, nam
 }
 
 async function nodesFor(api: Api, count: number): Promise<readonly string[]> {
-  const all = await api.listAll<NodeObject>(nodes);
+  const all = await listNodes(api);
   const usable = all.filter((node) => node.spec?.unschedulable !== true && isOwn(node) && isReady(node));
   if (usable.length === 0) throw new UsageError('no node is Ready: subnetes status');
   return usable.slice(0, Math.max(1, count)).map(({ metadata }) => metadata.name);

@@ -158,7 +158,7 @@ export function resourceOf({ apiVersion, kind, metadata }: Manifest): ResourceTy
   if (own !== undefined) return own;
   const [version = '', group = ''] = apiVersion.split('/').reverse();
   const lower = kind.toLowerCase();
-  const plural = lower.endsWith('y') ? `${lower.slice(0, -1)}ies` : `${lower}s`;
+  const plural = lower.endsWith('y') ? `${lower.slice(0, -1)}ies` : `${lower}${lower.endsWith('s') ? 'es' : 's'}`;
   return { group, version, kind, plural, namespaced: metadata.namespace !== undefined };
 }
 

@@ -6,7 +6,7 @@ import type { BundledOvnSettings, InstallSettings } from '../../install/settings
 import { matches } from '../../ovn/databases/selector.ts';
 import { conditionOf, type NodeObject } from './cluster-facts.ts';
 
-/** Whether the pods of Subnetes are meant for the node. */
+/** Whether the pods of Subnetes are meant for the node. Read the Nodes with `listNodes`, which knows the installation's selector. */
 export const isOwn = ({ metadata }: NodeObject): boolean => !hasForeignLabels(metadata.labels);
 
 export const hasLabel = ({ metadata }: NodeObject, label: string): boolean => metadata.labels?.[label] !== undefined;
@@ -32,8 +32,8 @@ export function isDown(node: NodeObject): boolean {
 }
 
 /** The names of nodes for a message; of many, the first few. */
-export function nodeNames(nodes: readonly NodeObject[]): string {
-  const names = nodes.slice(0, 5).map(({ metadata }) => metadata.name);
+export function nodeNames(nodes: readonly NodeObject[], most = 5): string {
+  const names = nodes.slice(0, most).map(({ metadata }) => metadata.name);
   const more = nodes.length > names.length ? ` and ${nodes.length - names.length} more` : '';
   return `${nodes.length === 1 ? 'node' : 'nodes'} ${names.join(', ')}${more}`;
 }

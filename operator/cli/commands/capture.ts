@@ -13,6 +13,7 @@ import { sources } from '../../../src/model/sources.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
 import { installedRole } from '../cluster/installed-role.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
+import { installedNodeSelector } from '../cluster/own-nodes.ts';
 import { attachmentIn, interfacesOf, isReserved } from '../cluster/pod-interfaces.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import { attachTemporarily, type TemporaryInterface } from '../cluster/temporary-interface.ts';
@@ -40,7 +41,7 @@ const startSeconds = 60;
 /** Nothing mirrors packets there, and the collector must not start there. Not every user may read Nodes. @throws UsageError */
 export async function refuseForeignNode(api: Pick<Api, 'find'>, name: string | undefined): Promise<void> {
   const node = name === undefined ? undefined : await unlessForbidden(api.find(sources.Node.type, name));
-  if (node !== undefined && hasForeignLabels(node.metadata.labels))
+  if (node !== undefined && hasForeignLabels(node.metadata.labels, await installedNodeSelector(api)))
     throw new UsageError(
       `the pod is on the foreign node ${name}, where Subnetes sees no packets: capture the pod at the other end`,
     );

@@ -2,8 +2,8 @@
 import type { NetworkConfig, Subnet, Vpc } from '../../../src/api/index.ts';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import { ovnVersionIn, withoutDigest } from '../../install/ovn-versions.ts';
+import { numberOf } from '../../install/requests.ts';
 import type { Api } from '../cluster/api.ts';
-import { numberOf } from '../install/resources.ts';
 import { marked } from '../report.ts';
 
 /** What memory grows with. `balancers` counts each Service once for each Subnet that has it. */

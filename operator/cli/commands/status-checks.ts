@@ -6,6 +6,7 @@ import type { InstallSettings } from '../../install/settings.ts';
 import { type Api, unlessForbidden } from '../cluster/api.ts';
 import { type ClusterDns, clusterDns, dnsAdvice, missingImportZone } from '../cluster/cluster-dns.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
+import { formerNodesWarning } from '../install/secondary/selected-nodes.ts';
 import { marked } from '../report.ts';
 import {
   countServices,
@@ -24,6 +25,7 @@ export interface CheckContext {
   readonly settings: InstallSettings;
   /** Without foreign nodes. */
   readonly nodes: readonly NodeObject[];
+  readonly allNodes: readonly NodeObject[];
   /** Our Deployments and DaemonSets that have pods. */
   readonly workloads: readonly Requester[];
   /** The replicas of the controller's Deployment, if there is one. */
@@ -92,7 +94,23 @@ const risksCheck: StatusCheck<{ readonly risks?: readonly string[] }> = {
   lines: ({ risks }) => warnings(risks),
 };
 
-const checks = [requestsCheck, dnsCheck, kindsCheck, kubernetesCheck, risksCheck] as const;
+/** The nodes to which the installation is confined, and those that have left it. */
+const nodesCheck: StatusCheck<{
+  readonly selectedNodes?: string | undefined;
+  readonly formerNodes?: string | undefined;
+}> = {
+  kinds: ['NodeNetwork'],
+  read: async ({ settings, nodes, allNodes, all }) => ({
+    selectedNodes: settings.nodes && `${nodes.length} of ${allNodes.length}, with the labels ${settings.nodes}`,
+    formerNodes: formerNodesWarning(allNodes, all('NodeNetwork')),
+  }),
+  lines: ({ selectedNodes, formerNodes }) => [
+    ...(selectedNodes ? [marked('ok', `nodes: ${selectedNodes}`)] : []),
+    ...warnings([formerNodes]),
+  ],
+};
+
+const checks = [nodesCheck, requestsCheck, dnsCheck, kindsCheck, kubernetesCheck, risksCheck] as const;
 
 /** All checks, in the order of their lines. */
 export const statusChecks: readonly StatusCheck[] = checks;

@@ -19,9 +19,10 @@ import { type FeatureSummaries, featureViews } from '../../../src/explain/featur
 import { daemonSets, deployments, nodes } from '../../../src/kube/built-in.ts';
 import { type KubeList, type KubeObject, type Lease, leases } from '../../../src/kube/index.ts';
 import { ovnFaultWarning } from '../../../src/model/ovn-faults.ts';
+import { reportedRoleMismatch } from '../../../src/model/role.ts';
 import type { DatabaseLag } from '../../controller/databases/database-lag.ts';
 import { removalName } from '../../install/removal.ts';
-import { type InstallSettings, isBundled } from '../../install/settings.ts';
+import { type InstallSettings, isBundled, nodeSelectorOf } from '../../install/settings.ts';
 import { type Both, databases } from '../../ovn/databases/plan.ts';
 import type { Summary } from '../../ovn/databases/record.ts';
 import { Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
@@ -30,6 +31,7 @@ import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
 import { describeRelease, type OvnRelease, ovnBuildOf, ovnReleaseOf } from '../cluster/ovn-release.ts';
+import { withUnselectedAsForeign } from '../cluster/own-nodes.ts';
 import { UsageError } from '../errors.ts';
 import { isIdle, type Rollout, rolloutOf } from '../install/apply.ts';
 import { settingsInForce } from '../install/installed-settings.ts';
@@ -62,6 +64,8 @@ export interface Status extends FeatureSummaries, CheckFields {
   readonly ready: boolean;
   /** Present while an uninstallation has begun and not ended. */
   readonly uninstalling?: true;
+  /** Present while the programs change nothing because of their role. All other reports are then out of date. */
+  readonly roleMismatch?: string | undefined;
   readonly programs: readonly Rollout[];
   /** The controller that leads. */
   readonly leader: string | undefined;
@@ -126,7 +130,7 @@ export async function status(flags: StatusFlags, signal: AbortSignal): Promise<n
 /** Reads the state. @throws UsageError when Subnetes is not installed */
 export async function readStatus(api: Api): Promise<Status> {
   const inSystem = { namespace: systemNamespace, labelSelector: 'app.kubernetes.io/part-of=subnetes' };
-  const [controllers, agents, lease, config, allNodes, record, settings] = await Promise.all([
+  const [controllers, agents, lease, config, storedNodes, record, settings] = await Promise.all([
     api.listAll<never>(deployments, inSystem),
     api.listAll<never>(daemonSets, inSystem),
     api.find(leases, 'controller', systemNamespace),
@@ -135,6 +139,8 @@ export async function readStatus(api: Api): Promise<Status> {
     unlessForbidden(databaseRecord(api)),
     unlessForbidden(settingsInForce(api)),
   ]);
+  const selector = (config as NetworkConfig | undefined)?.spec?.nodeSelector ?? nodeSelectorOf(settings ?? {});
+  const allNodes = withUnselectedAsForeign(storedNodes, selector);
   const nodeList = allNodes.filter(isOwn);
   const workloads = [...controllers, ...agents]
     .map(rolloutOf)
@@ -143,7 +149,10 @@ export async function readStatus(api: Api): Promise<Status> {
     workloads.length > 0 ? workloads : await processesOf(api, lease as Lease | undefined, nodeList.length);
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
-  const { total, notReady, expired, addresses, ipsBySubnet, problems, all } = await readObjects(api);
+  const { total, notReady, expired, addresses, ipsBySubnet, problems, all } = await readObjects(
+    api,
+    allNodes.filter((node) => !isOwn(node)),
+  );
   const clusters = record?.summaries;
   const database = {
     ...databaseOf(config as NetworkConfig | undefined),
@@ -168,6 +177,7 @@ export async function readStatus(api: Api): Promise<Status> {
     api,
     settings: settings ?? {},
     nodes: nodeList,
+    allNodes,
     workloads: [...controllers, ...agents].filter((each) => !isIdle(rolloutOf(each))),
     controllers: workloads.find(({ name }) => name === 'controller')?.wanted,
     ipsBySubnet,
@@ -190,6 +200,7 @@ export async function readStatus(api: Api): Promise<Status> {
       notReady === 0,
     programs,
     leader: holder || undefined,
+    roleMismatch: reportedRoleMismatch(listing.config),
     watchProblem,
     database,
     ovn: ovnReleaseOf(settings ?? {}, listing.config?.status),
@@ -204,10 +215,15 @@ export async function readStatus(api: Api): Promise<Status> {
 }
 
 /** The keeper can't say this: it runs only on such a node. */
-export function placementTrouble(all: readonly NodeObject[], { ovn }: InstallSettings): string | undefined {
+export function placementTrouble(
+  all: readonly NodeObject[],
+  { ovn, nodes: labels }: InstallSettings,
+): string | undefined {
   if (!isBundled(ovn)) return undefined;
   const eligible = all.filter((node) => mayHoldDatabases(node, ovn));
   if (eligible.some(isOwn)) return undefined;
+  if (eligible[0] !== undefined && labels !== undefined)
+    return `no node that may hold the databases has the labels ${labels}: label one, or change --database-selector (Helm: ovn.databaseSelector)`;
   if (eligible[0] !== undefined)
     return `all nodes that may hold the databases are foreign: if they run Flannel, run "subnetes move ${eligible[0].metadata.name}"`;
   const wishes = [
@@ -237,7 +253,8 @@ function lagOf(lease: Observed | undefined): DatabaseLag {
   return JSON.parse(lease?.metadata.annotations?.[databaseLagAnnotation] ?? '{}') as DatabaseLag;
 }
 
-async function readObjects(api: Api) {
+async function readObjects(api: Api, foreignNodes: readonly NodeObject[]) {
+  const foreign = new Set(foreignNodes.map(({ metadata }) => metadata.name));
   const problems: Problem[] = [];
   const kept = new Map<string, unknown[]>(
     [...statusViews, ...statusChecks].flatMap((each) => each.kinds ?? []).map((kind) => [kind, []]),
@@ -253,12 +270,14 @@ async function readObjects(api: Api) {
       );
       if (page === undefined) break;
       next = page.next;
-      total += page.items.length;
+      // No agent updates the last report of a node that has left.
+      const current = page.items.filter(({ metadata }) => type.kind !== 'NodeNetwork' || !foreign.has(metadata.name));
+      total += current.length;
       if (type.kind === 'IP') addresses += page.items.length;
       for (const { spec } of type.kind === 'IP' ? (page.items as readonly Kinds['IP'][]) : [])
         ipsBySubnet.set(spec.subnet, (ipsBySubnet.get(spec.subnet) ?? 0) + 1);
       kept.get(type.kind)?.push(...page.items);
-      for (const object of page.items) {
+      for (const object of current) {
         const ready = readyOf(object);
         if (hasEndedAsPlanned(ready)) expired += 1;
         if (ready?.status === 'True' || hasEndedAsPlanned(ready)) continue;
@@ -287,9 +306,14 @@ export function screen(status: Status): string {
   const line = (isWell: boolean, text: string, bad: Level = 'error') => marked(isWell ? 'ok' : bad, text);
   const { programs, leader, database, nodesNotReady, objects, problems } = status;
   const running = objects.total - objects.expired;
+  const programLines = programs.map((program) => line(program.done, programLine(program, leader)));
+  if (status.roleMismatch !== undefined)
+    return [...programLines, line(false, `NetworkConfig ${defaultName}: RoleMismatch: ${status.roleMismatch}`)].join(
+      '\n',
+    );
   const lines = [
     ...(status.uninstalling ? [line(false, 'an uninstallation has begun: finish it with "subnetes uninstall"')] : []),
-    ...programs.map((program) => line(program.done, programLine(program, leader))),
+    ...programLines,
     ...(status.watchProblem
       ? [line(false, `the controller does not follow the cluster: it ${status.watchProblem}`)]
       : []),

@@ -1,15 +1,15 @@
 /** Starts `ovn-keeper` and `ovn-certificates` for a command that needs them while all their nodes are cordoned. */
 
 import { systemNamespace } from '../../../src/api/index.ts';
-import { nodes } from '../../../src/kube/built-in.ts';
 import { KubeError } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
 import { componentLabel } from '../../install/programs.ts';
 import { databaseLabel } from '../../ovn/databases/plan.ts';
 import type { Api } from '../cluster/api.ts';
-import { conditionOf, type NodeObject } from '../cluster/cluster-facts.ts';
+import { conditionOf } from '../cluster/cluster-facts.ts';
 import { hasLabel, isDown, isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
+import { listNodes } from '../cluster/own-nodes.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import { settingsInForce } from './installed-settings.ts';
 
@@ -29,7 +29,9 @@ export async function placeOnCordonedNodes(api: Api): Promise<void> {
   const pods = await api.listAll<PodState>(sources.Pod.type, { namespace: systemNamespace, labelSelector });
   const pending = pods.filter((pod) => conditionOf(pod, 'PodScheduled')?.status === 'False');
   if (pending.length === 0) return;
-  const [{ ovn = {} }, all] = await Promise.all([settingsInForce(api), api.listAll<NodeObject>(nodes)]);
+  const settings = await settingsInForce(api);
+  const { ovn = {} } = settings;
+  const all = await listNodes(api, settings);
   for (const { metadata } of pending) {
     const isKeeper = metadata.labels?.[componentLabel] === ovnPrograms.keeper;
     const allowed = all

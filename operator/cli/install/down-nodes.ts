@@ -1,14 +1,16 @@
 /** Keeps nodes that are down from holding up an uninstallation: no kubelet starts a pod there, or confirms that one has ended. */
 
 import { systemNamespace } from '../../../src/api/index.ts';
-import { nodes, pods } from '../../../src/kube/built-in.ts';
+import { pods } from '../../../src/kube/built-in.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
+import type { InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { isDown, isOwn } from '../cluster/node-states.ts';
+import { listNodes } from '../cluster/own-nodes.ts';
 
-export const downNodes = async (api: Api): Promise<readonly NodeObject[]> =>
-  (await api.listAll<NodeObject>(nodes)).filter((node) => isOwn(node) && isDown(node));
+export const downNodes = async (api: Api, settings: InstallSettings = {}): Promise<readonly NodeObject[]> =>
+  (await listNodes(api, settings)).filter((node) => isOwn(node) && isDown(node));
 
 /** Removes our deleted pods of these nodes from the API server. A kubelet that returns stops their containers. */
 export async function forgetDeletedPods(api: Api, down: readonly NodeObject[]): Promise<void> {

@@ -1,16 +1,25 @@
 /** `subnetes install`: checks the cluster, applies what differs, waits until a pod has a network, and says what to do next. */
 
 import { readFile } from 'node:fs/promises';
+import { isDeepStrictEqual } from 'node:util';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
-import { configMaps, namespaces, secrets } from '../../../src/kube/built-in.ts';
+import { configMaps, namespaces, pods, secrets } from '../../../src/kube/built-in.ts';
+import type { PodObject } from '../../../src/kube/objects.ts';
 import { dpdkProgram } from '../../../src/model/dpdk.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { installationLabels, type Manifest, toYaml } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
 import { bundledDatabase } from '../../install/ovn.ts';
 import { apiServerConfigMap, componentLabel } from '../../install/programs.ts';
-import { type InstallSettings, installs, isBundled, roleOfSettings, splitHostPort } from '../../install/settings.ts';
+import {
+  type InstallSettings,
+  installs,
+  isBundled,
+  nodeSelectorOf,
+  roleOfSettings,
+  splitHostPort,
+} from '../../install/settings.ts';
 import { speakerName } from '../../install/speaker.ts';
 import { Api } from '../cluster/api.ts';
 import { reportedOvn } from '../cluster/bundled-databases.ts';
@@ -50,6 +59,8 @@ import { installedRole, refuseForRole, refuseUnknownRanges, withRole } from './r
 import { Rollouts } from './rollouts.ts';
 import { testAttachedPods } from './secondary/attachment-test.ts';
 import { planBesideNeighbour } from './secondary/neighbour.ts';
+import { roomFindings } from './secondary/room.ts';
+import { leftOutFindings, withSelectedNodes } from './secondary/selected-nodes.ts';
 import { surveyNodes } from './secondary/survey.ts';
 import { deleteUninstallation } from './uninstallation-objects.ts';
 import { merged, refuseWrongLease, settingsOfFile, settingsOfFlags, type ValueFlags } from './values.ts';
@@ -101,9 +112,10 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
   try {
     const supported = await supportedVersion(api);
     api.retries = new Retries(flags.timeout, signal);
-    const found = await readCluster(api);
     const given = withRole(written, await installedRole(api));
     refuseForRole(given, flags);
+    const installed = await settingsInForce(api);
+    const found = withSelectedNodes(await readCluster(api), merged(installed, given));
     const neighbour = installs(given, 'mainInterface') ? undefined : await planBesideNeighbour(api, found, given);
     const flannel = flags.fromFlannel === true ? await planBesideFlannel(api, found, given) : undefined;
     const facts = flannel?.facts ?? found;
@@ -117,7 +129,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     refuseWrongLease(settings);
     refuseWrongResources(settings);
     api.retries.advice = checksumAdvice(facts.nodes, settings);
-    const [installed, reported] = await Promise.all([settingsInForce(api), reportedOvn(api)]);
+    const reported = await reportedOvn(api);
     const findings = [
       supported,
       ...(flannel?.findings ?? []),
@@ -126,6 +138,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
       ...talosFindings(facts.nodes, rangesOf(facts, settings).joinCidrs),
       ...settingsFindings(facts, settings),
       ...placementFindings(facts.nodes, settings),
+      ...(await otherPodFindings(api, facts, settings)),
       ...datapathFindings(facts.nodes, settings),
       ...ovnReleaseFindings(installed, settings, reported),
       ...ovnFaultFindings(settings, reported),
@@ -312,7 +325,8 @@ async function completed(
   // The object is the truth about the network: what a person changed in it stays, but for what is given now.
   const { networkConfig: _last, ...rest } = complete;
   if (facts.networkConfig !== undefined)
-    return given.networkConfig === undefined
+    return given.networkConfig === undefined &&
+      isDeepStrictEqual(facts.networkConfig.nodeSelector, nodeSelectorOf(rest))
       ? rest
       : { ...rest, networkConfig: merged({ networkConfig: facts.networkConfig as never }, given).networkConfig! };
   return merged({ networkConfig: detectedNetwork(facts, complete.networkConfig) }, complete);
@@ -330,6 +344,17 @@ function rangesOf(facts: ClusterFacts, { networkConfig }: InstallSettings) {
 /** The settings for the nodes of today. They are not stored, so a later installation starts more controllers on more nodes. */
 const fitted = (settings: InstallSettings, nodes: readonly NodeObject[]): InstallSettings =>
   merged(withDatabaseTolerations(settings, nodes), { controller: { replicas: controllerReplicas(nodes, settings) } });
+
+/** The checks that protect the pods of a cluster that does not depend on Subnetes. */
+async function otherPodFindings(
+  api: Api,
+  { nodes }: ClusterFacts,
+  settings: InstallSettings,
+): Promise<readonly Finding[]> {
+  if (installs(settings, 'criticalPods')) return [];
+  const all = await api.listAll<PodObject>(pods);
+  return [...leftOutFindings(nodes, all), ...roomFindings(nodes, all, settings)];
+}
 
 async function helmFindings(api: Api): Promise<readonly Finding[]> {
   const release = await helmRelease(api);

@@ -8,8 +8,9 @@ import { installationLabels, type Manifest } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
 import { dpdkDefaults, dpdkImageName } from '../../install/ovn-dpdk.ts';
 import { ovnVersionIn } from '../../install/ovn-versions.ts';
-import { nodePaths } from '../../install/programs.ts';
+import { nodePaths, notForeign, secondaryFlag } from '../../install/programs.ts';
 import { type BundledOvnSettings, defaultImage, type InstallSettings } from '../../install/settings.ts';
+import { type Expressions, selectorText } from '../../ovn/databases/selector.ts';
 import type { Api } from '../cluster/api.ts';
 import { present } from './values.ts';
 
@@ -64,6 +65,7 @@ interface PodSpec {
       readonly requiredDuringSchedulingIgnoredDuringExecution?: {
         readonly nodeSelectorTerms: readonly {
           readonly matchFields?: readonly { readonly values: readonly string[] }[];
+          readonly matchExpressions?: Expressions;
         }[];
       };
     };
@@ -88,6 +90,7 @@ async function readPrograms(api: Pick<Api, 'find'>): Promise<Kept> {
   const folder = (flag: string, usual: string) =>
     ofAgent.find((each, at) => ofAgent[at - 1] === flag && each !== usual);
   const settings = present({
+    nodes: ofAgent.includes(secondaryFlag) ? nodesOf(agent) : undefined,
     image,
     insecureOvsdbTcp: args.includes('--insecure-ovsdb-tcp') || undefined,
     imagePullSecrets: (controller ?? central)?.imagePullSecrets,
@@ -99,6 +102,13 @@ async function readPrograms(api: Pick<Api, 'find'>): Promise<Kept> {
     dpdk: dpdk && dpdkOf(dpdk, image),
   });
   return { settings, version: /:(\d+\.\d+\.\d+[\w.-]*)$/.exec(image ?? '')?.[1] ?? '' };
+}
+
+/** The selector's expressions follow those that every installation has. */
+function nodesOf(agent: PodSpec | undefined): string {
+  const [term] = agent?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
+  const expressions = term?.matchExpressions ?? [];
+  return selectorText(expressions.slice(expressions.findIndex(({ key }) => key === notForeign.key) + 1));
 }
 
 /** What differs from the defaults. */

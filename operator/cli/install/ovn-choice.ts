@@ -14,7 +14,7 @@ import {
 import { controlPlaneLabel } from '../../install/programs.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
-import { isLinux, isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
+import { hasLabel, isLinux, isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
 import { describeRelease, ovnBuildOf, ovnReleaseOf, type ReportedOvn } from '../cluster/ovn-release.ts';
 import { UsageError } from '../errors.ts';
 import type { Finding } from './preflight.ts';
@@ -89,8 +89,12 @@ function bundledSettings(
   const twice = databaseNodes?.find(({ name }, index) => databaseNodes.findIndex((each) => each.name === name) < index);
   if (twice)
     throw new UsageError(`node ${twice.name} is named twice for the databases: name one node, or three different ones`);
-  const databaseSelector =
-    flags.databaseSelector ?? rest.databaseSelector ?? (nodes ? usualSelector(nodes) : controlPlaneLabel);
+  const outside = nodes?.find((node) => !isOwn(node) && flags.databaseNodes?.includes(node.metadata.name));
+  if (outside && settings.nodes !== undefined)
+    throw new UsageError(
+      `Subnetes does not run on node ${outside.metadata.name}: name nodes with the labels ${settings.nodes} in --database-nodes`,
+    );
+  const databaseSelector = flags.databaseSelector ?? rest.databaseSelector ?? usualSelector(nodes, settings);
   refuseWrongSelector(databaseSelector, '--database-selector');
   const image = chosenImage(flags.registry, flags.ovnVersion ?? version, rest.image);
   const chosen: BundledOvnSettings = {
@@ -170,11 +174,12 @@ export function firstOvnVersion(
   return { ovn: { version: newInstallationOvnVersion } };
 }
 
-/** The nodes of the control plane, which stay; all nodes where a provider runs the control plane. */
-const usualSelector = (nodes: readonly NodeObject[]): string =>
-  nodes.some(({ metadata }) => metadata.labels?.[controlPlaneLabel] !== undefined)
-    ? controlPlaneLabel
-    : 'kubernetes.io/os=linux';
+/** The nodes of the control plane, which stay; all our nodes if a provider runs the control plane, or if `--nodes` leaves it out. */
+function usualSelector(nodes: readonly NodeObject[] | undefined, settings: InstallSettings): string {
+  const takesAll = settings.nodes === undefined;
+  const hasControlPlane = nodes?.some((node) => hasLabel(node, controlPlaneLabel) && (takesAll || isOwn(node)));
+  return (hasControlPlane ?? takesAll) ? controlPlaneLabel : 'kubernetes.io/os=linux';
+}
 
 function named(name: string, nodes: readonly NodeObject[]) {
   const node = nodes.find(({ metadata }) => metadata.name === name);
@@ -193,7 +198,7 @@ function refuseWithoutPlace(settings: BundledOvnSettings, nodes: readonly NodeOb
   const eligible = nodes.filter((node) => (nodesMove || isOwn(node)) && mayHoldDatabases(node, settings));
   if (eligible[0] === undefined)
     throw new UsageError(
-      `no node with Linux has the labels ${settings.databaseSelector}, and the OVN databases need one: label one, or give another --database-selector. Nodes with the label ${foreignLabel} do not count`,
+      `no node with Linux has the labels ${settings.databaseSelector}, and the OVN databases need one: label one, or give another --database-selector. Nodes with the label ${foreignLabel} do not count, nor do those that --nodes leaves out`,
     );
   if (!eligible.some(addressOf)) refuseWithoutAddress(eligible[0]);
 }

@@ -18,6 +18,7 @@ export interface Finding {
   readonly check:
     | 'kubernetes'
     | 'nodes'
+    | 'room'
     | 'placement'
     | 'datapath'
     | 'image'

@@ -1,14 +1,7 @@
 /** Refuses `resources` that the API server would refuse halfway through an installation. */
-import { amountOf } from '../../../src/manifests/server/defaults.ts';
-import { otherRequests, ovnRequests, resourceName, withRequests } from '../../install/requests.ts';
+import { numberOf, otherRequests, ovnRequests, resourceName, withRequests } from '../../install/requests.ts';
 import type { ContainerResources, InstallSettings, OvnContainer } from '../../install/settings.ts';
 import { UsageError } from '../errors.ts';
-
-/** A quantity in bytes or cores. */
-export function numberOf(quantity: string | number): number {
-  const amount = amountOf(String(quantity));
-  return Number.parseInt(amount, 10) / (amount.endsWith('m') ? 1000 : 1);
-}
 
 /** @throws UsageError */
 export function refuseWrongResources(settings: InstallSettings): void {

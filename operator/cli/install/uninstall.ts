@@ -2,8 +2,8 @@
 
 import { createInterface } from 'node:readline/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { inUseFinalizer, kinds, systemNamespace } from '../../../src/api/index.ts';
-import { nodes, v1Type } from '../../../src/kube/built-in.ts';
+import { inUseFinalizer, kinds, type NodeNetwork, systemNamespace } from '../../../src/api/index.ts';
+import { v1Type } from '../../../src/kube/built-in.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
 import type { JobObject } from '../../../src/kube/objects.ts';
 import { attachmentDefinitions } from '../../../src/model/kubernetes/multus.ts';
@@ -11,10 +11,12 @@ import type { Manifest } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
 import { confirmationAnnotation, confirmationValue, removal } from '../../install/removal.ts';
 import { type InstallSettings, installs, isBundled } from '../../install/settings.ts';
+import { selectorText } from '../../ovn/databases/selector.ts';
 import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, nodeNames } from '../cluster/node-states.ts';
+import { installedNodeSelector, listNodes } from '../cluster/own-nodes.ts';
 import { Retries } from '../cluster/retries.ts';
 import { UsageError } from '../errors.ts';
 import { kindSchemas } from '../kind-schemas.ts';
@@ -26,6 +28,7 @@ import { settingsInForce } from './installed-settings.ts';
 import { removeBundledOvn } from './ovn-removal.ts';
 import { installedRole, withRole } from './role.ts';
 import { listAttachedPods } from './secondary/attached-pods.ts';
+import { formerNodesWarning } from './secondary/selected-nodes.ts';
 import { deleteNamespace, namespaceObject } from './system-namespace.ts';
 import { leftByJob } from './uninstall-outcome.ts';
 import { merged, settingsOfFlags, type ValueFlags } from './values.ts';
@@ -56,9 +59,14 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
       return result(flags.output, { removed: false }, '');
     }
     api.retries = new Retries(flags.timeout, signal);
-    const settings = withRole(merged(await settingsInForce(api), settingsOfFlags(flags)), role);
+    const settings = withRole(
+      merged(await nodesInConfig(api), await settingsInForce(api), settingsOfFlags(flags)),
+      role,
+    );
     const ownsNetwork = installs(settings, 'mainInterface');
-    const all = await api.listAll<NodeObject>(nodes);
+    const all = await listNodes(api, settings);
+    const former = formerNodesWarning(all, await api.listAll<NodeNetwork>(kinds.NodeNetwork));
+    if (former !== undefined) progress('warning', former);
     const allAreForeign = all.length > 0 && !all.some(isOwn);
     const victims = allAreForeign
       ? 'no pod'
@@ -89,6 +97,12 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
   } finally {
     api.close();
   }
+}
+
+/** After `helm uninstall`, only the NetworkConfig still says to which nodes the installation was confined. */
+async function nodesInConfig(api: Api): Promise<InstallSettings> {
+  const nodes = selectorText((await installedNodeSelector(api))?.matchExpressions ?? []);
+  return nodes === '' ? {} : { nodes };
 }
 
 /** Multus copies the configuration of the cluster's network plugin into its own, which makes a node Ready. */
@@ -145,7 +159,7 @@ async function startJob(
 
 /** Runs the Job, which cleans nodes and databases and deletes the objects of our kinds. */
 async function cleanUp(api: Api, settings: InstallSettings, timeoutMs: number, signal: AbortSignal): Promise<void> {
-  let avoided = await downNodes(api);
+  let avoided = await downNodes(api, settings);
   const job = await startJob(api, settings, avoided, signal);
   progress('ok', 'the uninstallation runs: programs, nodes, databases, then objects');
   const deadline = performance.now() + timeoutMs;
@@ -157,7 +171,7 @@ async function cleanUp(api: Api, settings: InstallSettings, timeoutMs: number, s
       throw new UsageError(
         `the uninstallation ${failed ? `failed: ${failed.message}` : `did not end within ${timeoutMs / 1000} s`}\nSee "kubectl logs -n ${systemNamespace} job/${job.metadata.name}", then run the same command again`,
       );
-    const down = await downNodes(api);
+    const down = await downNodes(api, settings);
     await forgetDeletedPods(api, down);
     // A node that has just gone down may have the Job's pod.
     if (down.some(({ metadata }) => !avoided.some((node) => node.metadata.name === metadata.name))) {

@@ -16,7 +16,13 @@ import { fieldOf, misfits } from '../../../src/manifests/server/shape.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { bundledDatabase } from '../../install/ovn.ts';
 import { programDefaults } from '../../install/programs.ts';
-import { type InstallSettings, isBundled, type LeaseSetting, leaseSettings } from '../../install/settings.ts';
+import {
+  type InstallSettings,
+  isBundled,
+  type LeaseSetting,
+  leaseSettings,
+  nodesAdvice,
+} from '../../install/settings.ts';
 import { type ValuesFile, valuesShape } from '../../install/values-schema.ts';
 import { runbookUrlRule } from '../../monitoring/alerts.ts';
 import { selectorAdvice, selectorPattern } from '../../ovn/databases/selector.ts';
@@ -25,6 +31,7 @@ import { UsageError } from '../errors.ts';
 /** The flags of `subnetes install` that are values. */
 export interface ValueFlags {
   readonly secondary?: boolean;
+  readonly nodes?: string;
   readonly image?: string;
   readonly registry?: string;
   readonly imagePullSecret?: readonly string[];
@@ -68,7 +75,9 @@ export function settingsOfFlags(flags: ValueFlags): InstallSettings {
   const { metricsAddress, prometheusOperator: enabled } = flags;
   const { northbound, southbound, tlsSecret, cniBinDir: binDir, cniConfDir: confDir } = flags;
   const encryption = flags.encryption === undefined ? undefined : flags.encryption ? 'Enabled' : 'Disabled';
+  refuseWrongSelector(flags.nodes, '--nodes', 'nodes');
   const settings = present({
+    nodes: flags.nodes,
     role: flags.secondary ? 'Secondary' : undefined,
     image: image ?? (registry === undefined ? undefined : imageIn(registry)),
     imagePullSecrets: flags.imagePullSecret?.map((name) => ({ name })),
@@ -120,9 +129,9 @@ function refuseWrongValues({ cni, metrics }: InstallSettings, nameOf: (field: st
 }
 
 /** @param place the flag or field that has it @throws UsageError */
-export function refuseWrongSelector(selector: string | undefined, place: string): void {
+export function refuseWrongSelector(selector: string | undefined, place: string, of = "the databases' nodes"): void {
   if (selector !== undefined && !new RegExp(selectorPattern).test(selector))
-    throw new UsageError(`${place} "${selector}" is no selector of the databases' nodes: ${selectorAdvice}`);
+    throw new UsageError(`${place} "${selector}" is no selector of ${of}: ${selectorAdvice}`);
 }
 
 /** The rules that compare the ranges of a NetworkConfig with each other. The checks of the cluster say more about an overlap (preflight.ts). */
@@ -198,6 +207,8 @@ export async function settingsOfFile(path: string): Promise<InstallSettings> {
   const { repository = 'subnetes', tag = packageFile.version, pullPolicy } = image ?? {};
   const standard = repository === 'subnetes' && tag === packageFile.version;
   refuseWrongSelector(rest.ovn?.databaseSelector, `${path}: ovn.databaseSelector`);
+  refuseWrongSelector(rest.nodes, `${path}: nodes`, 'nodes');
+  if (rest.networkConfig?.nodeSelector) throw new UsageError(`${path}: ${nodesAdvice.notInConfig}`);
   // As Helm does with the chart's values.yaml: what the file leaves out of an object keeps its default.
   const { controller, agent } = merged(programDefaults as InstallSettings, rest);
   refuseWrongValues(rest, (field) => `${path}: ${field}`);

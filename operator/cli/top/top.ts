@@ -1,7 +1,9 @@
 /** `subnetes top`: the Vpcs with the most traffic, and what fills up. */
 import { systemNamespace } from '../../../src/api/index.ts';
-import { Api } from '../cluster/api.ts';
+import { Api, unlessForbidden } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
+import { isOwn } from '../cluster/node-states.ts';
+import { listNodes } from '../cluster/own-nodes.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { type Format, progress, result } from '../report.ts';
@@ -41,7 +43,12 @@ export async function top(flags: TopFlags, signal: AbortSignal): Promise<number>
       );
     if (!hidden.has('Subnet')) tell(hidden);
 
-    const nodes = objects.filter(({ kind }) => kind === 'NodeNetwork').map(({ metadata }) => metadata.name);
+    const foreign = ((await unlessForbidden(listNodes(api))) ?? []).flatMap((node) =>
+      isOwn(node) ? [] : node.metadata.name,
+    );
+    const nodes = objects
+      .filter(({ kind, metadata }) => kind === 'NodeNetwork' && !foreign.includes(metadata.name))
+      .map(({ metadata }) => metadata.name);
     const { scrapes, unreadNodes } = await measure(api, nodes, flags, signal);
     const traffic = scrapes.some(isMetered) ? vpcTraffic(scrapes).filter(isShown) : undefined;
     const usage = [...ofCluster, ...scrapes.flatMap(nodeUsage).filter(isShown)].sort(

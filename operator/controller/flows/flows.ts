@@ -12,6 +12,7 @@ import { Naming } from '../../../src/flows/naming.ts';
 import type { Flow } from '../../../src/model/flows/flow.ts';
 import { isSighting, unpack } from '../../../src/model/flows/sightings.ts';
 import { podsOfNamespace } from '../../../src/model/indexes.ts';
+import { isForeign } from '../../../src/model/own-nodes.ts';
 import type { Finding } from '../../../src/model/verdict.ts';
 import { notInstalled } from '../../../src/model/verdict.ts';
 import { historyMinutes, reporting, watchedNamespace } from '../../../src/topology/flows/observation.ts';
@@ -206,7 +207,7 @@ export class Flows {
 
   #allNodes(): readonly string[] {
     const { world } = this.#context.store;
-    return world.all('NodeNetwork').filter((node) => world.get('Node', node));
+    return world.all('NodeNetwork').filter((node) => world.get('Node', node) && !world.derive(isForeign, node));
   }
 
   #listens(node: string): boolean {

@@ -5,12 +5,14 @@ import { keeperHealthPort } from '../../install/ovn-keeper.ts';
 import { commonFlags, createLog, HealthServer, onShutdown, readFlags, watchProblem } from '../../process/index.ts';
 import { Keeper } from './keeper.ts';
 import { KubeKeeperApi } from './keeper-api.ts';
+import { expressionsOf, ownNodesFlag } from './selector.ts';
 
 const { values } = readFlags('ovn-keeper', {
   summary: 'Chooses the nodes of the bundled OVN databases, replaces lost members, and rebuilds lost databases.',
   example: '--selector=node-role.kubernetes.io/control-plane',
   options: {
     ...commonFlags,
+    ...ownNodesFlag,
     nodes: {
       type: 'string',
       value: 'NAMES',
@@ -36,7 +38,11 @@ const client = new KubeClient(await loadConnection({ kubeconfig: values.kubeconf
   log,
 });
 const api = new KubeKeeperApi(client, log);
-const wishes = { nodes: values.nodes.split(',').filter(Boolean), selector: values.selector || undefined };
+const wishes = {
+  nodes: values.nodes.split(',').filter(Boolean),
+  selector: values.selector || undefined,
+  ownNodes: { matchExpressions: expressionsOf(values['own-nodes']) },
+};
 const keeper = new Keeper(api, wishes, log);
 let trouble: string | undefined;
 const health = new HealthServer({

@@ -1,5 +1,6 @@
 /** What the keeper needs to know of Nodes. Pure. */
 
+import type { LabelSelector } from '../../../src/api/index.ts';
 import type { NodeObject } from '../../../src/kube/objects.ts';
 import { hasForeignLabels } from '../../../src/model/hybrid/foreign-nodes.ts';
 import { matches } from './selector.ts';
@@ -25,6 +26,8 @@ export interface Wishes {
   /** Nodes that hold them while they exist. Their number is that of the members. */
   readonly nodes: readonly string[];
   readonly selector: string | undefined;
+  /** The nodes to which the installation is confined. */
+  readonly ownNodes?: LabelSelector;
 }
 
 const hasTaint = ({ spec }: NodeObject, key: string): boolean =>
@@ -45,7 +48,8 @@ const isBeingRemoved = ({ spec }: NodeObject): boolean =>
 /** The nodes by name, without those of which the admin says that they are shut down. No member runs on a foreign node either. */
 export function viewsOf(nodes: Iterable<NodeObject>, wishes: Wishes): ReadonlyMap<string, NodeView> {
   const inService = [...nodes].filter(
-    (node) => !hasTaint(node, 'node.kubernetes.io/out-of-service') && !hasForeignLabels(node.metadata.labels),
+    (node) =>
+      !hasTaint(node, 'node.kubernetes.io/out-of-service') && !hasForeignLabels(node.metadata.labels, wishes.ownNodes),
   );
   return new Map(inService.map((node) => [node.metadata.name, viewOf(node, wishes)]));
 }

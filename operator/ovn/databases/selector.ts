@@ -1,4 +1,5 @@
-/** The selector of the nodes that may hold the databases: `key` or `key=value`, several of them separated by commas. */
+/** A selector of nodes, for the databases or for the whole installation: `key` or `key=value`, several of them separated by commas. */
+import type { LabelSelector } from '../../../src/api/index.ts';
 
 const term = '[A-Za-z0-9][A-Za-z0-9./_-]*(=[A-Za-z0-9._-]+)?';
 
@@ -18,6 +19,26 @@ export const requirementsOf = (selector: string): readonly Requirement[] =>
     const [key = '', value] = text.split('=');
     return { key, value };
   });
+
+export type Expressions = NonNullable<LabelSelector['matchExpressions']>;
+
+/** The selector as Kubernetes writes it. An empty text has no expression. */
+export const expressionsOf = (selector = ''): Expressions =>
+  (selector === '' ? [] : requirementsOf(selector)).map(({ key, value }) =>
+    value === undefined ? { key, operator: 'Exists' } : { key, operator: 'In', values: [value] },
+  );
+
+/** The reverse of {@link expressionsOf}. It leaves out expressions that have no such text. */
+export const selectorText = (expressions: Expressions): string =>
+  expressions
+    .filter(({ operator, values }) => operator === 'Exists' || (operator === 'In' && values?.length === 1))
+    .map(({ key, values = [] }) => [key, ...values].join('='))
+    .join(',');
+
+/** The flag with which the programs of the bundled OVN learn the selector. They start before the NetworkConfig exists. */
+export const ownNodesFlag = {
+  'own-nodes': { type: 'string', value: 'LABELS', default: '', meaning: 'labels of the nodes on which Subnetes runs' },
+} as const;
 
 export const matches = (selector: string, labels: Readonly<Record<string, string>>): boolean =>
   requirementsOf(selector).every(

@@ -1692,6 +1692,12 @@ const tree170: RuleTree = {
       message: 'overlaps serviceCidrs: choose ranges that have no address in common',
     },
     {
+      rule: "!has(self.nodeSelector) || (has(self.role) && self.role == 'Secondary')",
+      fieldPath: '.nodeSelector',
+      message:
+        'is only for the role Secondary: remove the field, and give the other nodes the label subnetes.io/foreign',
+    },
+    {
       rule: "!has(self.hybridOverlay) || self.hybridOverlay.port != 4789 || self.encapsulation != 'VXLAN'",
       fieldPath: '.hybridOverlay',
       message:
@@ -1718,6 +1724,7 @@ const tree170: RuleTree = {
     },
   ],
   fields: {
+    nodeSelector: tree26,
     hybridOverlay: tree161,
     clusterName: tree162,
     podCidrs: tree2,

@@ -43483,6 +43483,28 @@ const schema32 = {
       type: 'object',
       properties: {
         role: { type: 'string', enum: ['Primary', 'Secondary'] },
+        nodeSelector: {
+          type: 'object',
+          properties: {
+            matchLabels: { type: 'object', maxProperties: 32, additionalProperties: { type: 'string', maxLength: 63 } },
+            matchExpressions: {
+              type: 'array',
+              maxItems: 16,
+              items: {
+                type: 'object',
+                properties: {
+                  key: { type: 'string', maxLength: 317 },
+                  operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                  values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                },
+                required: ['key', 'operator'],
+                additionalProperties: false,
+              },
+            },
+          },
+          required: [],
+          additionalProperties: false,
+        },
         encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
         encryption: { type: 'string', enum: ['Enabled', 'Disabled'] },
         hybridOverlay: {
@@ -43905,10 +43927,378 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.nodeSelector !== undefined) {
+          const data5 = data3.nodeSelector;
+          if (data5 && typeof data5 == 'object' && !Array.isArray(data5)) {
+            for (const key2 in data5) {
+              if (!(key2 === 'matchLabels' || key2 === 'matchExpressions')) {
+                const err15 = {
+                  instancePath: instancePath + '/spec/nodeSelector',
+                  schemaPath: '#/properties/spec/properties/nodeSelector/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key2 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err15];
+                } else {
+                  vErrors.push(err15);
+                }
+                errors++;
+              }
+            }
+            if (data5.matchLabels !== undefined) {
+              const data6 = data5.matchLabels;
+              if (data6 && typeof data6 == 'object' && !Array.isArray(data6)) {
+                if (Object.keys(data6).length > 32) {
+                  const err16 = {
+                    instancePath: instancePath + '/spec/nodeSelector/matchLabels',
+                    schemaPath: '#/properties/spec/properties/nodeSelector/properties/matchLabels/maxProperties',
+                    keyword: 'maxProperties',
+                    params: { limit: 32 },
+                    message: 'must NOT have more than 32 properties',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err16];
+                  } else {
+                    vErrors.push(err16);
+                  }
+                  errors++;
+                }
+                for (const key3 in data6) {
+                  const data7 = data6[key3];
+                  if (typeof data7 === 'string') {
+                    if (data7.length > 63) {
+                      const err17 = {
+                        instancePath:
+                          instancePath +
+                          '/spec/nodeSelector/matchLabels/' +
+                          key3.replace(/~/g, '~0').replace(/\//g, '~1'),
+                        schemaPath:
+                          '#/properties/spec/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err17];
+                      } else {
+                        vErrors.push(err17);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err18 = {
+                      instancePath:
+                        instancePath +
+                        '/spec/nodeSelector/matchLabels/' +
+                        key3.replace(/~/g, '~0').replace(/\//g, '~1'),
+                      schemaPath:
+                        '#/properties/spec/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err18];
+                    } else {
+                      vErrors.push(err18);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err19 = {
+                  instancePath: instancePath + '/spec/nodeSelector/matchLabels',
+                  schemaPath: '#/properties/spec/properties/nodeSelector/properties/matchLabels/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err19];
+                } else {
+                  vErrors.push(err19);
+                }
+                errors++;
+              }
+            }
+            if (data5.matchExpressions !== undefined) {
+              const data8 = data5.matchExpressions;
+              if (Array.isArray(data8)) {
+                if (data8.length > 16) {
+                  const err20 = {
+                    instancePath: instancePath + '/spec/nodeSelector/matchExpressions',
+                    schemaPath: '#/properties/spec/properties/nodeSelector/properties/matchExpressions/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 16 },
+                    message: 'must NOT have more than 16 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err20];
+                  } else {
+                    vErrors.push(err20);
+                  }
+                  errors++;
+                }
+                const len0 = data8.length;
+                for (let i0 = 0; i0 < len0; i0++) {
+                  const data9 = data8[i0];
+                  if (data9 && typeof data9 == 'object' && !Array.isArray(data9)) {
+                    if (data9.key === undefined) {
+                      const err21 = {
+                        instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0,
+                        schemaPath:
+                          '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'key' },
+                        message: "must have required property '" + 'key' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err21];
+                      } else {
+                        vErrors.push(err21);
+                      }
+                      errors++;
+                    }
+                    if (data9.operator === undefined) {
+                      const err22 = {
+                        instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0,
+                        schemaPath:
+                          '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'operator' },
+                        message: "must have required property '" + 'operator' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err22];
+                      } else {
+                        vErrors.push(err22);
+                      }
+                      errors++;
+                    }
+                    for (const key4 in data9) {
+                      if (!(key4 === 'key' || key4 === 'operator' || key4 === 'values')) {
+                        const err23 = {
+                          instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0,
+                          schemaPath:
+                            '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key4 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err23];
+                        } else {
+                          vErrors.push(err23);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data9.key !== undefined) {
+                      const data10 = data9.key;
+                      if (typeof data10 === 'string') {
+                        if (data10.length > 317) {
+                          const err24 = {
+                            instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/key',
+                            schemaPath:
+                              '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 317 },
+                            message: 'must NOT have more than 317 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err24];
+                          } else {
+                            vErrors.push(err24);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err25 = {
+                          instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/key',
+                          schemaPath:
+                            '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err25];
+                        } else {
+                          vErrors.push(err25);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data9.operator !== undefined) {
+                      const data11 = data9.operator;
+                      if (typeof data11 !== 'string') {
+                        const err26 = {
+                          instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/operator',
+                          schemaPath:
+                            '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err26];
+                        } else {
+                          vErrors.push(err26);
+                        }
+                        errors++;
+                      }
+                      if (
+                        !(data11 === 'In' || data11 === 'NotIn' || data11 === 'Exists' || data11 === 'DoesNotExist')
+                      ) {
+                        const err27 = {
+                          instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/operator',
+                          schemaPath:
+                            '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/operator/enum',
+                          keyword: 'enum',
+                          params: {
+                            allowedValues:
+                              schema32.properties.spec.properties.nodeSelector.properties.matchExpressions.items
+                                .properties.operator.enum,
+                          },
+                          message: 'must be equal to one of the allowed values',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err27];
+                        } else {
+                          vErrors.push(err27);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data9.values !== undefined) {
+                      const data12 = data9.values;
+                      if (Array.isArray(data12)) {
+                        if (data12.length > 32) {
+                          const err28 = {
+                            instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/values',
+                            schemaPath:
+                              '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/values/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err28];
+                          } else {
+                            vErrors.push(err28);
+                          }
+                          errors++;
+                        }
+                        const len1 = data12.length;
+                        for (let i1 = 0; i1 < len1; i1++) {
+                          const data13 = data12[i1];
+                          if (typeof data13 === 'string') {
+                            if (data13.length > 63) {
+                              const err29 = {
+                                instancePath:
+                                  instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/values/' + i1,
+                                schemaPath:
+                                  '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err29];
+                              } else {
+                                vErrors.push(err29);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err30 = {
+                              instancePath:
+                                instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/values/' + i1,
+                              schemaPath:
+                                '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err30];
+                            } else {
+                              vErrors.push(err30);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err31 = {
+                          instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/values',
+                          schemaPath:
+                            '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/values/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err31];
+                        } else {
+                          vErrors.push(err31);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err32 = {
+                      instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0,
+                      schemaPath: '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err32];
+                    } else {
+                      vErrors.push(err32);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err33 = {
+                  instancePath: instancePath + '/spec/nodeSelector/matchExpressions',
+                  schemaPath: '#/properties/spec/properties/nodeSelector/properties/matchExpressions/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err33];
+                } else {
+                  vErrors.push(err33);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err34 = {
+              instancePath: instancePath + '/spec/nodeSelector',
+              schemaPath: '#/properties/spec/properties/nodeSelector/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err34];
+            } else {
+              vErrors.push(err34);
+            }
+            errors++;
+          }
+        }
         if (data3.encapsulation !== undefined) {
-          const data5 = data3.encapsulation;
-          if (typeof data5 !== 'string') {
-            const err15 = {
+          const data14 = data3.encapsulation;
+          if (typeof data14 !== 'string') {
+            const err35 = {
               instancePath: instancePath + '/spec/encapsulation',
               schemaPath: '#/properties/spec/properties/encapsulation/type',
               keyword: 'type',
@@ -43916,14 +44306,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be string',
             };
             if (vErrors === null) {
-              vErrors = [err15];
+              vErrors = [err35];
             } else {
-              vErrors.push(err15);
+              vErrors.push(err35);
             }
             errors++;
           }
-          if (!(data5 === 'Geneve' || data5 === 'VXLAN')) {
-            const err16 = {
+          if (!(data14 === 'Geneve' || data14 === 'VXLAN')) {
+            const err36 = {
               instancePath: instancePath + '/spec/encapsulation',
               schemaPath: '#/properties/spec/properties/encapsulation/enum',
               keyword: 'enum',
@@ -43931,17 +44321,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
-              vErrors = [err16];
+              vErrors = [err36];
             } else {
-              vErrors.push(err16);
+              vErrors.push(err36);
             }
             errors++;
           }
         }
         if (data3.encryption !== undefined) {
-          const data6 = data3.encryption;
-          if (typeof data6 !== 'string') {
-            const err17 = {
+          const data15 = data3.encryption;
+          if (typeof data15 !== 'string') {
+            const err37 = {
               instancePath: instancePath + '/spec/encryption',
               schemaPath: '#/properties/spec/properties/encryption/type',
               keyword: 'type',
@@ -43949,14 +44339,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be string',
             };
             if (vErrors === null) {
-              vErrors = [err17];
+              vErrors = [err37];
             } else {
-              vErrors.push(err17);
+              vErrors.push(err37);
             }
             errors++;
           }
-          if (!(data6 === 'Enabled' || data6 === 'Disabled')) {
-            const err18 = {
+          if (!(data15 === 'Enabled' || data15 === 'Disabled')) {
+            const err38 = {
               instancePath: instancePath + '/spec/encryption',
               schemaPath: '#/properties/spec/properties/encryption/enum',
               keyword: 'enum',
@@ -43964,18 +44354,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
-              vErrors = [err18];
+              vErrors = [err38];
             } else {
-              vErrors.push(err18);
+              vErrors.push(err38);
             }
             errors++;
           }
         }
         if (data3.hybridOverlay !== undefined) {
-          const data7 = data3.hybridOverlay;
-          if (data7 && typeof data7 == 'object' && !Array.isArray(data7)) {
-            if (data7.subnet === undefined) {
-              const err19 = {
+          const data16 = data3.hybridOverlay;
+          if (data16 && typeof data16 == 'object' && !Array.isArray(data16)) {
+            if (data16.subnet === undefined) {
+              const err39 = {
                 instancePath: instancePath + '/spec/hybridOverlay',
                 schemaPath: '#/properties/spec/properties/hybridOverlay/required',
                 keyword: 'required',
@@ -43983,14 +44373,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'subnet' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err19];
+                vErrors = [err39];
               } else {
-                vErrors.push(err19);
+                vErrors.push(err39);
               }
               errors++;
             }
-            if (data7.port === undefined) {
-              const err20 = {
+            if (data16.port === undefined) {
+              const err40 = {
                 instancePath: instancePath + '/spec/hybridOverlay',
                 schemaPath: '#/properties/spec/properties/hybridOverlay/required',
                 keyword: 'required',
@@ -43998,42 +44388,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'port' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err20];
+                vErrors = [err40];
               } else {
-                vErrors.push(err20);
+                vErrors.push(err40);
               }
               errors++;
             }
-            for (const key2 in data7) {
+            for (const key5 in data16) {
               if (
                 !(
-                  key2 === 'agent' ||
-                  key2 === 'subnet' ||
-                  key2 === 'vni' ||
-                  key2 === 'port' ||
-                  key2 === 'endpoints' ||
-                  key2 === 'clearTraffic'
+                  key5 === 'agent' ||
+                  key5 === 'subnet' ||
+                  key5 === 'vni' ||
+                  key5 === 'port' ||
+                  key5 === 'endpoints' ||
+                  key5 === 'clearTraffic'
                 )
               ) {
-                const err21 = {
+                const err41 = {
                   instancePath: instancePath + '/spec/hybridOverlay',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key2 },
+                  params: { additionalProperty: key5 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err21];
+                  vErrors = [err41];
                 } else {
-                  vErrors.push(err21);
+                  vErrors.push(err41);
                 }
                 errors++;
               }
             }
-            if (data7.agent !== undefined) {
-              const data8 = data7.agent;
-              if (typeof data8 !== 'string') {
-                const err22 = {
+            if (data16.agent !== undefined) {
+              const data17 = data16.agent;
+              if (typeof data17 !== 'string') {
+                const err42 = {
                   instancePath: instancePath + '/spec/hybridOverlay/agent',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/type',
                   keyword: 'type',
@@ -44041,14 +44431,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err22];
+                  vErrors = [err42];
                 } else {
-                  vErrors.push(err22);
+                  vErrors.push(err42);
                 }
                 errors++;
               }
-              if (!(data8 === 'Flannel' || data8 === 'OVNKubernetes')) {
-                const err23 = {
+              if (!(data17 === 'Flannel' || data17 === 'OVNKubernetes')) {
+                const err43 = {
                   instancePath: instancePath + '/spec/hybridOverlay/agent',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/enum',
                   keyword: 'enum',
@@ -44056,18 +44446,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err23];
+                  vErrors = [err43];
                 } else {
-                  vErrors.push(err23);
+                  vErrors.push(err43);
                 }
                 errors++;
               }
             }
-            if (data7.subnet !== undefined) {
-              const data9 = data7.subnet;
-              if (typeof data9 === 'string') {
-                if (data9.length > 63) {
-                  const err24 = {
+            if (data16.subnet !== undefined) {
+              const data18 = data16.subnet;
+              if (typeof data18 === 'string') {
+                if (data18.length > 63) {
+                  const err44 = {
                     instancePath: instancePath + '/spec/hybridOverlay/subnet',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/maxLength',
                     keyword: 'maxLength',
@@ -44075,14 +44465,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 63 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err24];
+                    vErrors = [err44];
                   } else {
-                    vErrors.push(err24);
+                    vErrors.push(err44);
                   }
                   errors++;
                 }
               } else {
-                const err25 = {
+                const err45 = {
                   instancePath: instancePath + '/spec/hybridOverlay/subnet',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/type',
                   keyword: 'type',
@@ -44090,17 +44480,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err25];
+                  vErrors = [err45];
                 } else {
-                  vErrors.push(err25);
+                  vErrors.push(err45);
                 }
                 errors++;
               }
             }
-            if (data7.vni !== undefined) {
-              const data10 = data7.vni;
-              if (!(typeof data10 == 'number' && !(data10 % 1) && !isNaN(data10) && isFinite(data10))) {
-                const err26 = {
+            if (data16.vni !== undefined) {
+              const data19 = data16.vni;
+              if (!(typeof data19 == 'number' && !(data19 % 1) && !isNaN(data19) && isFinite(data19))) {
+                const err46 = {
                   instancePath: instancePath + '/spec/hybridOverlay/vni',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/type',
                   keyword: 'type',
@@ -44108,15 +44498,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err26];
+                  vErrors = [err46];
                 } else {
-                  vErrors.push(err26);
+                  vErrors.push(err46);
                 }
                 errors++;
               }
-              if (typeof data10 == 'number' && isFinite(data10)) {
-                if (data10 > 16777215 || isNaN(data10)) {
-                  const err27 = {
+              if (typeof data19 == 'number' && isFinite(data19)) {
+                if (data19 > 16777215 || isNaN(data19)) {
+                  const err47 = {
                     instancePath: instancePath + '/spec/hybridOverlay/vni',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/maximum',
                     keyword: 'maximum',
@@ -44124,14 +44514,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 16777215',
                   };
                   if (vErrors === null) {
-                    vErrors = [err27];
+                    vErrors = [err47];
                   } else {
-                    vErrors.push(err27);
+                    vErrors.push(err47);
                   }
                   errors++;
                 }
-                if (data10 < 1 || isNaN(data10)) {
-                  const err28 = {
+                if (data19 < 1 || isNaN(data19)) {
+                  const err48 = {
                     instancePath: instancePath + '/spec/hybridOverlay/vni',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/minimum',
                     keyword: 'minimum',
@@ -44139,18 +44529,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 1',
                   };
                   if (vErrors === null) {
-                    vErrors = [err28];
+                    vErrors = [err48];
                   } else {
-                    vErrors.push(err28);
+                    vErrors.push(err48);
                   }
                   errors++;
                 }
               }
             }
-            if (data7.port !== undefined) {
-              const data11 = data7.port;
-              if (!(typeof data11 == 'number' && !(data11 % 1) && !isNaN(data11) && isFinite(data11))) {
-                const err29 = {
+            if (data16.port !== undefined) {
+              const data20 = data16.port;
+              if (!(typeof data20 == 'number' && !(data20 % 1) && !isNaN(data20) && isFinite(data20))) {
+                const err49 = {
                   instancePath: instancePath + '/spec/hybridOverlay/port',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/type',
                   keyword: 'type',
@@ -44158,15 +44548,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err29];
+                  vErrors = [err49];
                 } else {
-                  vErrors.push(err29);
+                  vErrors.push(err49);
                 }
                 errors++;
               }
-              if (typeof data11 == 'number' && isFinite(data11)) {
-                if (data11 > 65535 || isNaN(data11)) {
-                  const err30 = {
+              if (typeof data20 == 'number' && isFinite(data20)) {
+                if (data20 > 65535 || isNaN(data20)) {
+                  const err50 = {
                     instancePath: instancePath + '/spec/hybridOverlay/port',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/maximum',
                     keyword: 'maximum',
@@ -44174,14 +44564,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 65535',
                   };
                   if (vErrors === null) {
-                    vErrors = [err30];
+                    vErrors = [err50];
                   } else {
-                    vErrors.push(err30);
+                    vErrors.push(err50);
                   }
                   errors++;
                 }
-                if (data11 < 1 || isNaN(data11)) {
-                  const err31 = {
+                if (data20 < 1 || isNaN(data20)) {
+                  const err51 = {
                     instancePath: instancePath + '/spec/hybridOverlay/port',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/minimum',
                     keyword: 'minimum',
@@ -44189,19 +44579,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 1',
                   };
                   if (vErrors === null) {
-                    vErrors = [err31];
+                    vErrors = [err51];
                   } else {
-                    vErrors.push(err31);
+                    vErrors.push(err51);
                   }
                   errors++;
                 }
               }
             }
-            if (data7.endpoints !== undefined) {
-              const data12 = data7.endpoints;
-              if (Array.isArray(data12)) {
-                if (data12.length > 64) {
-                  const err32 = {
+            if (data16.endpoints !== undefined) {
+              const data21 = data16.endpoints;
+              if (Array.isArray(data21)) {
+                if (data21.length > 64) {
+                  const err52 = {
                     instancePath: instancePath + '/spec/hybridOverlay/endpoints',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/maxItems',
                     keyword: 'maxItems',
@@ -44209,14 +44599,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err32];
+                    vErrors = [err52];
                   } else {
-                    vErrors.push(err32);
+                    vErrors.push(err52);
                   }
                   errors++;
                 }
-                if (data12.length < 1) {
-                  const err33 = {
+                if (data21.length < 1) {
+                  const err53 = {
                     instancePath: instancePath + '/spec/hybridOverlay/endpoints',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/minItems',
                     keyword: 'minItems',
@@ -44224,100 +44614,100 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err33];
+                    vErrors = [err53];
                   } else {
-                    vErrors.push(err33);
+                    vErrors.push(err53);
                   }
                   errors++;
                 }
-                const len0 = data12.length;
-                for (let i0 = 0; i0 < len0; i0++) {
-                  const data13 = data12[i0];
-                  if (data13 && typeof data13 == 'object' && !Array.isArray(data13)) {
-                    if (data13.name === undefined) {
-                      const err34 = {
-                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                const len2 = data21.length;
+                for (let i2 = 0; i2 < len2; i2++) {
+                  const data22 = data21[i2];
+                  if (data22 && typeof data22 == 'object' && !Array.isArray(data22)) {
+                    if (data22.name === undefined) {
+                      const err54 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
                         schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
                         keyword: 'required',
                         params: { missingProperty: 'name' },
                         message: "must have required property '" + 'name' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err34];
+                        vErrors = [err54];
                       } else {
-                        vErrors.push(err34);
+                        vErrors.push(err54);
                       }
                       errors++;
                     }
-                    if (data13.address === undefined) {
-                      const err35 = {
-                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                    if (data22.address === undefined) {
+                      const err55 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
                         schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
                         keyword: 'required',
                         params: { missingProperty: 'address' },
                         message: "must have required property '" + 'address' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err35];
+                        vErrors = [err55];
                       } else {
-                        vErrors.push(err35);
+                        vErrors.push(err55);
                       }
                       errors++;
                     }
-                    if (data13.mac === undefined) {
-                      const err36 = {
-                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                    if (data22.mac === undefined) {
+                      const err56 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
                         schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
                         keyword: 'required',
                         params: { missingProperty: 'mac' },
                         message: "must have required property '" + 'mac' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err36];
+                        vErrors = [err56];
                       } else {
-                        vErrors.push(err36);
+                        vErrors.push(err56);
                       }
                       errors++;
                     }
-                    if (data13.cidrs === undefined) {
-                      const err37 = {
-                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                    if (data22.cidrs === undefined) {
+                      const err57 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
                         schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
                         keyword: 'required',
                         params: { missingProperty: 'cidrs' },
                         message: "must have required property '" + 'cidrs' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err37];
+                        vErrors = [err57];
                       } else {
-                        vErrors.push(err37);
+                        vErrors.push(err57);
                       }
                       errors++;
                     }
-                    for (const key3 in data13) {
-                      if (!(key3 === 'name' || key3 === 'address' || key3 === 'mac' || key3 === 'cidrs')) {
-                        const err38 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                    for (const key6 in data22) {
+                      if (!(key6 === 'name' || key6 === 'address' || key6 === 'mac' || key6 === 'cidrs')) {
+                        const err58 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
                           schemaPath:
                             '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/additionalProperties',
                           keyword: 'additionalProperties',
-                          params: { additionalProperty: key3 },
+                          params: { additionalProperty: key6 },
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err38];
+                          vErrors = [err58];
                         } else {
-                          vErrors.push(err38);
+                          vErrors.push(err58);
                         }
                         errors++;
                       }
                     }
-                    if (data13.name !== undefined) {
-                      const data14 = data13.name;
-                      if (typeof data14 === 'string') {
-                        if (data14.length > 63) {
-                          const err39 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/name',
+                    if (data22.name !== undefined) {
+                      const data23 = data22.name;
+                      if (typeof data23 === 'string') {
+                        if (data23.length > 63) {
+                          const err59 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/name',
                             schemaPath:
                               '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/maxLength',
                             keyword: 'maxLength',
@@ -44325,15 +44715,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err39];
+                            vErrors = [err59];
                           } else {
-                            vErrors.push(err39);
+                            vErrors.push(err59);
                           }
                           errors++;
                         }
                       } else {
-                        const err40 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/name',
+                        const err60 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/name',
                           schemaPath:
                             '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/type',
                           keyword: 'type',
@@ -44341,19 +44731,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err40];
+                          vErrors = [err60];
                         } else {
-                          vErrors.push(err40);
+                          vErrors.push(err60);
                         }
                         errors++;
                       }
                     }
-                    if (data13.address !== undefined) {
-                      const data15 = data13.address;
-                      if (typeof data15 === 'string') {
-                        if (data15.length > 64) {
-                          const err41 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/address',
+                    if (data22.address !== undefined) {
+                      const data24 = data22.address;
+                      if (typeof data24 === 'string') {
+                        if (data24.length > 64) {
+                          const err61 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/address',
                             schemaPath:
                               '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/maxLength',
                             keyword: 'maxLength',
@@ -44361,15 +44751,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err41];
+                            vErrors = [err61];
                           } else {
-                            vErrors.push(err41);
+                            vErrors.push(err61);
                           }
                           errors++;
                         }
                       } else {
-                        const err42 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/address',
+                        const err62 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/address',
                           schemaPath:
                             '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/type',
                           keyword: 'type',
@@ -44377,19 +44767,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err42];
+                          vErrors = [err62];
                         } else {
-                          vErrors.push(err42);
+                          vErrors.push(err62);
                         }
                         errors++;
                       }
                     }
-                    if (data13.mac !== undefined) {
-                      const data16 = data13.mac;
-                      if (typeof data16 === 'string') {
-                        if (data16.length > 32) {
-                          const err43 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/mac',
+                    if (data22.mac !== undefined) {
+                      const data25 = data22.mac;
+                      if (typeof data25 === 'string') {
+                        if (data25.length > 32) {
+                          const err63 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/mac',
                             schemaPath:
                               '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/maxLength',
                             keyword: 'maxLength',
@@ -44397,15 +44787,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err43];
+                            vErrors = [err63];
                           } else {
-                            vErrors.push(err43);
+                            vErrors.push(err63);
                           }
                           errors++;
                         }
                       } else {
-                        const err44 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/mac',
+                        const err64 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/mac',
                           schemaPath:
                             '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/type',
                           keyword: 'type',
@@ -44413,19 +44803,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err44];
+                          vErrors = [err64];
                         } else {
-                          vErrors.push(err44);
+                          vErrors.push(err64);
                         }
                         errors++;
                       }
                     }
-                    if (data13.cidrs !== undefined) {
-                      const data17 = data13.cidrs;
-                      if (Array.isArray(data17)) {
-                        if (data17.length > 16) {
-                          const err45 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs',
+                    if (data22.cidrs !== undefined) {
+                      const data26 = data22.cidrs;
+                      if (Array.isArray(data26)) {
+                        if (data26.length > 16) {
+                          const err65 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs',
                             schemaPath:
                               '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/maxItems',
                             keyword: 'maxItems',
@@ -44433,15 +44823,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err45];
+                            vErrors = [err65];
                           } else {
-                            vErrors.push(err45);
+                            vErrors.push(err65);
                           }
                           errors++;
                         }
-                        if (data17.length < 1) {
-                          const err46 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs',
+                        if (data26.length < 1) {
+                          const err66 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs',
                             schemaPath:
                               '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/minItems',
                             keyword: 'minItems',
@@ -44449,19 +44839,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have fewer than 1 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err46];
+                            vErrors = [err66];
                           } else {
-                            vErrors.push(err46);
+                            vErrors.push(err66);
                           }
                           errors++;
                         }
-                        const len1 = data17.length;
-                        for (let i1 = 0; i1 < len1; i1++) {
-                          const data18 = data17[i1];
-                          if (typeof data18 === 'string') {
-                            if (data18.length > 64) {
-                              const err47 = {
-                                instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs/' + i1,
+                        const len3 = data26.length;
+                        for (let i3 = 0; i3 < len3; i3++) {
+                          const data27 = data26[i3];
+                          if (typeof data27 === 'string') {
+                            if (data27.length > 64) {
+                              const err67 = {
+                                instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs/' + i3,
                                 schemaPath:
                                   '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/items/maxLength',
                                 keyword: 'maxLength',
@@ -44469,15 +44859,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 64 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err47];
+                                vErrors = [err67];
                               } else {
-                                vErrors.push(err47);
+                                vErrors.push(err67);
                               }
                               errors++;
                             }
                           } else {
-                            const err48 = {
-                              instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs/' + i1,
+                            const err68 = {
+                              instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs/' + i3,
                               schemaPath:
                                 '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/items/type',
                               keyword: 'type',
@@ -44485,16 +44875,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err48];
+                              vErrors = [err68];
                             } else {
-                              vErrors.push(err48);
+                              vErrors.push(err68);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err49 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs',
+                        const err69 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs',
                           schemaPath:
                             '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/type',
                           keyword: 'type',
@@ -44502,31 +44892,31 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err49];
+                          vErrors = [err69];
                         } else {
-                          vErrors.push(err49);
+                          vErrors.push(err69);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err50 = {
-                      instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                    const err70 = {
+                      instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
                       schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/type',
                       keyword: 'type',
                       params: { type: 'object' },
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err50];
+                      vErrors = [err70];
                     } else {
-                      vErrors.push(err50);
+                      vErrors.push(err70);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err51 = {
+                const err71 = {
                   instancePath: instancePath + '/spec/hybridOverlay/endpoints',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/type',
                   keyword: 'type',
@@ -44534,357 +44924,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err51];
+                  vErrors = [err71];
                 } else {
-                  vErrors.push(err51);
+                  vErrors.push(err71);
                 }
                 errors++;
               }
             }
-            if (data7.clearTraffic !== undefined) {
-              const data19 = data7.clearTraffic;
-              if (typeof data19 !== 'string') {
-                const err52 = {
+            if (data16.clearTraffic !== undefined) {
+              const data28 = data16.clearTraffic;
+              if (typeof data28 !== 'string') {
+                const err72 = {
                   instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err52];
-                } else {
-                  vErrors.push(err52);
-                }
-                errors++;
-              }
-              if (!(data19 === 'Allowed' || data19 === 'Denied')) {
-                const err53 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
-                };
-                if (vErrors === null) {
-                  vErrors = [err53];
-                } else {
-                  vErrors.push(err53);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err54 = {
-              instancePath: instancePath + '/spec/hybridOverlay',
-              schemaPath: '#/properties/spec/properties/hybridOverlay/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err54];
-            } else {
-              vErrors.push(err54);
-            }
-            errors++;
-          }
-        }
-        if (data3.clusterName !== undefined) {
-          const data20 = data3.clusterName;
-          if (typeof data20 === 'string') {
-            if (data20.length > 63) {
-              const err55 = {
-                instancePath: instancePath + '/spec/clusterName',
-                schemaPath: '#/properties/spec/properties/clusterName/maxLength',
-                keyword: 'maxLength',
-                params: { limit: 63 },
-                message: 'must NOT have more than 63 characters',
-              };
-              if (vErrors === null) {
-                vErrors = [err55];
-              } else {
-                vErrors.push(err55);
-              }
-              errors++;
-            }
-          } else {
-            const err56 = {
-              instancePath: instancePath + '/spec/clusterName',
-              schemaPath: '#/properties/spec/properties/clusterName/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err56];
-            } else {
-              vErrors.push(err56);
-            }
-            errors++;
-          }
-        }
-        if (data3.mtu !== undefined) {
-          const data21 = data3.mtu;
-          if (!(typeof data21 == 'number' && !(data21 % 1) && !isNaN(data21) && isFinite(data21))) {
-            const err57 = {
-              instancePath: instancePath + '/spec/mtu',
-              schemaPath: '#/properties/spec/properties/mtu/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err57];
-            } else {
-              vErrors.push(err57);
-            }
-            errors++;
-          }
-          if (typeof data21 == 'number' && isFinite(data21)) {
-            if (data21 > 9216 || isNaN(data21)) {
-              const err58 = {
-                instancePath: instancePath + '/spec/mtu',
-                schemaPath: '#/properties/spec/properties/mtu/maximum',
-                keyword: 'maximum',
-                params: { comparison: '<=', limit: 9216 },
-                message: 'must be <= 9216',
-              };
-              if (vErrors === null) {
-                vErrors = [err58];
-              } else {
-                vErrors.push(err58);
-              }
-              errors++;
-            }
-            if (data21 < 1280 || isNaN(data21)) {
-              const err59 = {
-                instancePath: instancePath + '/spec/mtu',
-                schemaPath: '#/properties/spec/properties/mtu/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1280 },
-                message: 'must be >= 1280',
-              };
-              if (vErrors === null) {
-                vErrors = [err59];
-              } else {
-                vErrors.push(err59);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.podCidrs !== undefined) {
-          const data22 = data3.podCidrs;
-          if (Array.isArray(data22)) {
-            if (data22.length > 2) {
-              const err60 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err60];
-              } else {
-                vErrors.push(err60);
-              }
-              errors++;
-            }
-            if (data22.length < 1) {
-              const err61 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err61];
-              } else {
-                vErrors.push(err61);
-              }
-              errors++;
-            }
-            const len2 = data22.length;
-            for (let i2 = 0; i2 < len2; i2++) {
-              const data23 = data22[i2];
-              if (typeof data23 === 'string') {
-                if (data23.length > 64) {
-                  const err62 = {
-                    instancePath: instancePath + '/spec/podCidrs/' + i2,
-                    schemaPath: '#/properties/spec/properties/podCidrs/items/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 64 },
-                    message: 'must NOT have more than 64 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err62];
-                  } else {
-                    vErrors.push(err62);
-                  }
-                  errors++;
-                }
-              } else {
-                const err63 = {
-                  instancePath: instancePath + '/spec/podCidrs/' + i2,
-                  schemaPath: '#/properties/spec/properties/podCidrs/items/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err63];
-                } else {
-                  vErrors.push(err63);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err64 = {
-              instancePath: instancePath + '/spec/podCidrs',
-              schemaPath: '#/properties/spec/properties/podCidrs/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err64];
-            } else {
-              vErrors.push(err64);
-            }
-            errors++;
-          }
-        }
-        if (data3.joinCidrs !== undefined) {
-          const data24 = data3.joinCidrs;
-          if (Array.isArray(data24)) {
-            if (data24.length > 2) {
-              const err65 = {
-                instancePath: instancePath + '/spec/joinCidrs',
-                schemaPath: '#/properties/spec/properties/joinCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err65];
-              } else {
-                vErrors.push(err65);
-              }
-              errors++;
-            }
-            if (data24.length < 1) {
-              const err66 = {
-                instancePath: instancePath + '/spec/joinCidrs',
-                schemaPath: '#/properties/spec/properties/joinCidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err66];
-              } else {
-                vErrors.push(err66);
-              }
-              errors++;
-            }
-            const len3 = data24.length;
-            for (let i3 = 0; i3 < len3; i3++) {
-              const data25 = data24[i3];
-              if (typeof data25 === 'string') {
-                if (data25.length > 64) {
-                  const err67 = {
-                    instancePath: instancePath + '/spec/joinCidrs/' + i3,
-                    schemaPath: '#/properties/spec/properties/joinCidrs/items/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 64 },
-                    message: 'must NOT have more than 64 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err67];
-                  } else {
-                    vErrors.push(err67);
-                  }
-                  errors++;
-                }
-              } else {
-                const err68 = {
-                  instancePath: instancePath + '/spec/joinCidrs/' + i3,
-                  schemaPath: '#/properties/spec/properties/joinCidrs/items/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err68];
-                } else {
-                  vErrors.push(err68);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err69 = {
-              instancePath: instancePath + '/spec/joinCidrs',
-              schemaPath: '#/properties/spec/properties/joinCidrs/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err69];
-            } else {
-              vErrors.push(err69);
-            }
-            errors++;
-          }
-        }
-        if (data3.nodeLocalCidrs !== undefined) {
-          const data26 = data3.nodeLocalCidrs;
-          if (Array.isArray(data26)) {
-            if (data26.length > 16) {
-              const err70 = {
-                instancePath: instancePath + '/spec/nodeLocalCidrs',
-                schemaPath: '#/properties/spec/properties/nodeLocalCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err70];
-              } else {
-                vErrors.push(err70);
-              }
-              errors++;
-            }
-            const len4 = data26.length;
-            for (let i4 = 0; i4 < len4; i4++) {
-              const data27 = data26[i4];
-              if (typeof data27 === 'string') {
-                if (data27.length > 64) {
-                  const err71 = {
-                    instancePath: instancePath + '/spec/nodeLocalCidrs/' + i4,
-                    schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 64 },
-                    message: 'must NOT have more than 64 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err71];
-                  } else {
-                    vErrors.push(err71);
-                  }
-                  errors++;
-                }
-              } else {
-                const err72 = {
-                  instancePath: instancePath + '/spec/nodeLocalCidrs/' + i4,
-                  schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
@@ -44896,48 +44948,50 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
+              if (!(data28 === 'Allowed' || data28 === 'Denied')) {
+                const err73 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err73];
+                } else {
+                  vErrors.push(err73);
+                }
+                errors++;
+              }
             }
           } else {
-            const err73 = {
-              instancePath: instancePath + '/spec/nodeLocalCidrs',
-              schemaPath: '#/properties/spec/properties/nodeLocalCidrs/type',
+            const err74 = {
+              instancePath: instancePath + '/spec/hybridOverlay',
+              schemaPath: '#/properties/spec/properties/hybridOverlay/type',
               keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
+              params: { type: 'object' },
+              message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err73];
+              vErrors = [err74];
             } else {
-              vErrors.push(err73);
+              vErrors.push(err74);
             }
             errors++;
           }
         }
-        if (data3.serviceCidrs !== undefined) {
-          const data28 = data3.serviceCidrs;
-          if (Array.isArray(data28)) {
-            if (data28.length > 16) {
-              const err74 = {
-                instancePath: instancePath + '/spec/serviceCidrs',
-                schemaPath: '#/properties/spec/properties/serviceCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err74];
-              } else {
-                vErrors.push(err74);
-              }
-              errors++;
-            }
-            if (data28.length < 1) {
+        if (data3.clusterName !== undefined) {
+          const data29 = data3.clusterName;
+          if (typeof data29 === 'string') {
+            if (data29.length > 63) {
               const err75 = {
-                instancePath: instancePath + '/spec/serviceCidrs',
-                schemaPath: '#/properties/spec/properties/serviceCidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
+                instancePath: instancePath + '/spec/clusterName',
+                schemaPath: '#/properties/spec/properties/clusterName/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 63 },
+                message: 'must NOT have more than 63 characters',
               };
               if (vErrors === null) {
                 vErrors = [err75];
@@ -44946,82 +45000,82 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len5 = data28.length;
-            for (let i5 = 0; i5 < len5; i5++) {
-              const data29 = data28[i5];
-              if (typeof data29 === 'string') {
-                if (data29.length > 64) {
-                  const err76 = {
-                    instancePath: instancePath + '/spec/serviceCidrs/' + i5,
-                    schemaPath: '#/properties/spec/properties/serviceCidrs/items/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 64 },
-                    message: 'must NOT have more than 64 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err76];
-                  } else {
-                    vErrors.push(err76);
-                  }
-                  errors++;
-                }
-              } else {
-                const err77 = {
-                  instancePath: instancePath + '/spec/serviceCidrs/' + i5,
-                  schemaPath: '#/properties/spec/properties/serviceCidrs/items/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err77];
-                } else {
-                  vErrors.push(err77);
-                }
-                errors++;
-              }
-            }
           } else {
-            const err78 = {
-              instancePath: instancePath + '/spec/serviceCidrs',
-              schemaPath: '#/properties/spec/properties/serviceCidrs/type',
+            const err76 = {
+              instancePath: instancePath + '/spec/clusterName',
+              schemaPath: '#/properties/spec/properties/clusterName/type',
               keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
-              vErrors = [err78];
+              vErrors = [err76];
             } else {
-              vErrors.push(err78);
+              vErrors.push(err76);
             }
             errors++;
           }
         }
-        if (data3.quarantineSeconds !== undefined) {
-          const data30 = data3.quarantineSeconds;
+        if (data3.mtu !== undefined) {
+          const data30 = data3.mtu;
           if (!(typeof data30 == 'number' && !(data30 % 1) && !isNaN(data30) && isFinite(data30))) {
-            const err79 = {
-              instancePath: instancePath + '/spec/quarantineSeconds',
-              schemaPath: '#/properties/spec/properties/quarantineSeconds/type',
+            const err77 = {
+              instancePath: instancePath + '/spec/mtu',
+              schemaPath: '#/properties/spec/properties/mtu/type',
               keyword: 'type',
               params: { type: 'integer' },
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err79];
+              vErrors = [err77];
             } else {
-              vErrors.push(err79);
+              vErrors.push(err77);
             }
             errors++;
           }
           if (typeof data30 == 'number' && isFinite(data30)) {
-            if (data30 > 86400 || isNaN(data30)) {
-              const err80 = {
-                instancePath: instancePath + '/spec/quarantineSeconds',
-                schemaPath: '#/properties/spec/properties/quarantineSeconds/maximum',
+            if (data30 > 9216 || isNaN(data30)) {
+              const err78 = {
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/maximum',
                 keyword: 'maximum',
-                params: { comparison: '<=', limit: 86400 },
-                message: 'must be <= 86400',
+                params: { comparison: '<=', limit: 9216 },
+                message: 'must be <= 9216',
+              };
+              if (vErrors === null) {
+                vErrors = [err78];
+              } else {
+                vErrors.push(err78);
+              }
+              errors++;
+            }
+            if (data30 < 1280 || isNaN(data30)) {
+              const err79 = {
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1280 },
+                message: 'must be >= 1280',
+              };
+              if (vErrors === null) {
+                vErrors = [err79];
+              } else {
+                vErrors.push(err79);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.podCidrs !== undefined) {
+          const data31 = data3.podCidrs;
+          if (Array.isArray(data31)) {
+            if (data31.length > 2) {
+              const err80 = {
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
                 vErrors = [err80];
@@ -45030,13 +45084,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data30 < 0 || isNaN(data30)) {
+            if (data31.length < 1) {
               const err81 = {
-                instancePath: instancePath + '/spec/quarantineSeconds',
-                schemaPath: '#/properties/spec/properties/quarantineSeconds/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
                 vErrors = [err81];
@@ -45045,50 +45099,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-          }
-        }
-        if (data3.policyEnforcement !== undefined) {
-          const data31 = data3.policyEnforcement;
-          if (typeof data31 !== 'string') {
-            const err82 = {
-              instancePath: instancePath + '/spec/policyEnforcement',
-              schemaPath: '#/properties/spec/properties/policyEnforcement/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err82];
-            } else {
-              vErrors.push(err82);
+            const len4 = data31.length;
+            for (let i4 = 0; i4 < len4; i4++) {
+              const data32 = data31[i4];
+              if (typeof data32 === 'string') {
+                if (data32.length > 64) {
+                  const err82 = {
+                    instancePath: instancePath + '/spec/podCidrs/' + i4,
+                    schemaPath: '#/properties/spec/properties/podCidrs/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err82];
+                  } else {
+                    vErrors.push(err82);
+                  }
+                  errors++;
+                }
+              } else {
+                const err83 = {
+                  instancePath: instancePath + '/spec/podCidrs/' + i4,
+                  schemaPath: '#/properties/spec/properties/podCidrs/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err83];
+                } else {
+                  vErrors.push(err83);
+                }
+                errors++;
+              }
             }
-            errors++;
-          }
-          if (!(data31 === 'Strict' || data31 === 'Legacy')) {
-            const err83 = {
-              instancePath: instancePath + '/spec/policyEnforcement',
-              schemaPath: '#/properties/spec/properties/policyEnforcement/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.policyEnforcement.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err83];
-            } else {
-              vErrors.push(err83);
-            }
-            errors++;
-          }
-        }
-        if (data3.policyRanges !== undefined) {
-          const data32 = data3.policyRanges;
-          if (typeof data32 !== 'string') {
+          } else {
             const err84 = {
-              instancePath: instancePath + '/spec/policyRanges',
-              schemaPath: '#/properties/spec/properties/policyRanges/type',
+              instancePath: instancePath + '/spec/podCidrs',
+              schemaPath: '#/properties/spec/properties/podCidrs/type',
               keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
+              params: { type: 'array' },
+              message: 'must be array',
             };
             if (vErrors === null) {
               vErrors = [err84];
@@ -45097,148 +45149,151 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data32 === 'Exact' || data32 === 'Legacy')) {
-            const err85 = {
-              instancePath: instancePath + '/spec/policyRanges',
-              schemaPath: '#/properties/spec/properties/policyRanges/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.policyRanges.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err85];
-            } else {
-              vErrors.push(err85);
-            }
-            errors++;
-          }
         }
-        if (data3.misplacedPods !== undefined) {
-          const data33 = data3.misplacedPods;
-          if (typeof data33 !== 'string') {
-            const err86 = {
-              instancePath: instancePath + '/spec/misplacedPods',
-              schemaPath: '#/properties/spec/properties/misplacedPods/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err86];
-            } else {
-              vErrors.push(err86);
-            }
-            errors++;
-          }
-          if (!(data33 === 'Evict' || data33 === 'Report')) {
-            const err87 = {
-              instancePath: instancePath + '/spec/misplacedPods',
-              schemaPath: '#/properties/spec/properties/misplacedPods/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.misplacedPods.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err87];
-            } else {
-              vErrors.push(err87);
-            }
-            errors++;
-          }
-        }
-        if (data3.compatibility !== undefined) {
-          const data34 = data3.compatibility;
-          if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
-            if (Object.keys(data34).length > 64) {
-              const err88 = {
-                instancePath: instancePath + '/spec/compatibility',
-                schemaPath: '#/properties/spec/properties/compatibility/maxProperties',
-                keyword: 'maxProperties',
-                params: { limit: 64 },
-                message: 'must NOT have more than 64 properties',
+        if (data3.joinCidrs !== undefined) {
+          const data33 = data3.joinCidrs;
+          if (Array.isArray(data33)) {
+            if (data33.length > 2) {
+              const err85 = {
+                instancePath: instancePath + '/spec/joinCidrs',
+                schemaPath: '#/properties/spec/properties/joinCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
-                vErrors = [err88];
+                vErrors = [err85];
               } else {
-                vErrors.push(err88);
+                vErrors.push(err85);
               }
               errors++;
             }
-            for (const key4 in data34) {
-              const data35 = data34[key4];
-              if (typeof data35 !== 'string') {
-                const err89 = {
-                  instancePath: instancePath + '/spec/compatibility/' + key4.replace(/~/g, '~0').replace(/\//g, '~1'),
-                  schemaPath: '#/properties/spec/properties/compatibility/additionalProperties/type',
+            if (data33.length < 1) {
+              const err86 = {
+                instancePath: instancePath + '/spec/joinCidrs',
+                schemaPath: '#/properties/spec/properties/joinCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err86];
+              } else {
+                vErrors.push(err86);
+              }
+              errors++;
+            }
+            const len5 = data33.length;
+            for (let i5 = 0; i5 < len5; i5++) {
+              const data34 = data33[i5];
+              if (typeof data34 === 'string') {
+                if (data34.length > 64) {
+                  const err87 = {
+                    instancePath: instancePath + '/spec/joinCidrs/' + i5,
+                    schemaPath: '#/properties/spec/properties/joinCidrs/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err87];
+                  } else {
+                    vErrors.push(err87);
+                  }
+                  errors++;
+                }
+              } else {
+                const err88 = {
+                  instancePath: instancePath + '/spec/joinCidrs/' + i5,
+                  schemaPath: '#/properties/spec/properties/joinCidrs/items/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err89];
+                  vErrors = [err88];
                 } else {
-                  vErrors.push(err89);
-                }
-                errors++;
-              }
-              if (!(data35 === 'Old' || data35 === 'New')) {
-                const err90 = {
-                  instancePath: instancePath + '/spec/compatibility/' + key4.replace(/~/g, '~0').replace(/\//g, '~1'),
-                  schemaPath: '#/properties/spec/properties/compatibility/additionalProperties/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.compatibility.additionalProperties.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
-                };
-                if (vErrors === null) {
-                  vErrors = [err90];
-                } else {
-                  vErrors.push(err90);
+                  vErrors.push(err88);
                 }
                 errors++;
               }
             }
           } else {
-            const err91 = {
-              instancePath: instancePath + '/spec/compatibility',
-              schemaPath: '#/properties/spec/properties/compatibility/type',
+            const err89 = {
+              instancePath: instancePath + '/spec/joinCidrs',
+              schemaPath: '#/properties/spec/properties/joinCidrs/type',
               keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
+              params: { type: 'array' },
+              message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err91];
+              vErrors = [err89];
             } else {
-              vErrors.push(err91);
+              vErrors.push(err89);
             }
             errors++;
           }
         }
-        if (data3.narrowWatches !== undefined) {
-          const data36 = data3.narrowWatches;
-          if (typeof data36 !== 'string') {
-            const err92 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err92];
-            } else {
-              vErrors.push(err92);
+        if (data3.nodeLocalCidrs !== undefined) {
+          const data35 = data3.nodeLocalCidrs;
+          if (Array.isArray(data35)) {
+            if (data35.length > 16) {
+              const err90 = {
+                instancePath: instancePath + '/spec/nodeLocalCidrs',
+                schemaPath: '#/properties/spec/properties/nodeLocalCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err90];
+              } else {
+                vErrors.push(err90);
+              }
+              errors++;
             }
-            errors++;
-          }
-          if (!(data36 === 'Enabled' || data36 === 'Disabled')) {
+            const len6 = data35.length;
+            for (let i6 = 0; i6 < len6; i6++) {
+              const data36 = data35[i6];
+              if (typeof data36 === 'string') {
+                if (data36.length > 64) {
+                  const err91 = {
+                    instancePath: instancePath + '/spec/nodeLocalCidrs/' + i6,
+                    schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err91];
+                  } else {
+                    vErrors.push(err91);
+                  }
+                  errors++;
+                }
+              } else {
+                const err92 = {
+                  instancePath: instancePath + '/spec/nodeLocalCidrs/' + i6,
+                  schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err92];
+                } else {
+                  vErrors.push(err92);
+                }
+                errors++;
+              }
+            }
+          } else {
             const err93 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
-              message: 'must be equal to one of the allowed values',
+              instancePath: instancePath + '/spec/nodeLocalCidrs',
+              schemaPath: '#/properties/spec/properties/nodeLocalCidrs/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
             };
             if (vErrors === null) {
               vErrors = [err93];
@@ -45248,98 +45303,99 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.routedShortcut !== undefined) {
-          const data37 = data3.routedShortcut;
-          if (typeof data37 !== 'string') {
-            const err94 = {
-              instancePath: instancePath + '/spec/routedShortcut',
-              schemaPath: '#/properties/spec/properties/routedShortcut/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err94];
-            } else {
-              vErrors.push(err94);
+        if (data3.serviceCidrs !== undefined) {
+          const data37 = data3.serviceCidrs;
+          if (Array.isArray(data37)) {
+            if (data37.length > 16) {
+              const err94 = {
+                instancePath: instancePath + '/spec/serviceCidrs',
+                schemaPath: '#/properties/spec/properties/serviceCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err94];
+              } else {
+                vErrors.push(err94);
+              }
+              errors++;
             }
-            errors++;
-          }
-          if (!(data37 === 'Enabled' || data37 === 'Disabled')) {
-            const err95 = {
-              instancePath: instancePath + '/spec/routedShortcut',
-              schemaPath: '#/properties/spec/properties/routedShortcut/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.routedShortcut.enum },
-              message: 'must be equal to one of the allowed values',
+            if (data37.length < 1) {
+              const err95 = {
+                instancePath: instancePath + '/spec/serviceCidrs',
+                schemaPath: '#/properties/spec/properties/serviceCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err95];
+              } else {
+                vErrors.push(err95);
+              }
+              errors++;
+            }
+            const len7 = data37.length;
+            for (let i7 = 0; i7 < len7; i7++) {
+              const data38 = data37[i7];
+              if (typeof data38 === 'string') {
+                if (data38.length > 64) {
+                  const err96 = {
+                    instancePath: instancePath + '/spec/serviceCidrs/' + i7,
+                    schemaPath: '#/properties/spec/properties/serviceCidrs/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err96];
+                  } else {
+                    vErrors.push(err96);
+                  }
+                  errors++;
+                }
+              } else {
+                const err97 = {
+                  instancePath: instancePath + '/spec/serviceCidrs/' + i7,
+                  schemaPath: '#/properties/spec/properties/serviceCidrs/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err97];
+                } else {
+                  vErrors.push(err97);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err98 = {
+              instancePath: instancePath + '/spec/serviceCidrs',
+              schemaPath: '#/properties/spec/properties/serviceCidrs/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err95];
+              vErrors = [err98];
             } else {
-              vErrors.push(err95);
+              vErrors.push(err98);
             }
             errors++;
           }
         }
-        if (data3.connectionsPerPod !== undefined) {
-          const data38 = data3.connectionsPerPod;
-          if (!(typeof data38 == 'number' && !(data38 % 1) && !isNaN(data38) && isFinite(data38))) {
-            const err96 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+        if (data3.quarantineSeconds !== undefined) {
+          const data39 = data3.quarantineSeconds;
+          if (!(typeof data39 == 'number' && !(data39 % 1) && !isNaN(data39) && isFinite(data39))) {
+            const err99 = {
+              instancePath: instancePath + '/spec/quarantineSeconds',
+              schemaPath: '#/properties/spec/properties/quarantineSeconds/type',
               keyword: 'type',
               params: { type: 'integer' },
               message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err96];
-            } else {
-              vErrors.push(err96);
-            }
-            errors++;
-          }
-          if (typeof data38 == 'number' && isFinite(data38)) {
-            if (data38 > 100000000 || isNaN(data38)) {
-              const err97 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
-                keyword: 'maximum',
-                params: { comparison: '<=', limit: 100000000 },
-                message: 'must be <= 100000000',
-              };
-              if (vErrors === null) {
-                vErrors = [err97];
-              } else {
-                vErrors.push(err97);
-              }
-              errors++;
-            }
-            if (data38 < 0 || isNaN(data38)) {
-              const err98 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err98];
-              } else {
-                vErrors.push(err98);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.externalIPs !== undefined) {
-          const data39 = data3.externalIPs;
-          if (typeof data39 !== 'string') {
-            const err99 = {
-              instancePath: instancePath + '/spec/externalIPs',
-              schemaPath: '#/properties/spec/properties/externalIPs/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err99];
@@ -45348,32 +45404,29 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data39 === 'Serve' || data39 === 'Ignore')) {
-            const err100 = {
-              instancePath: instancePath + '/spec/externalIPs',
-              schemaPath: '#/properties/spec/properties/externalIPs/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.externalIPs.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err100];
-            } else {
-              vErrors.push(err100);
+          if (typeof data39 == 'number' && isFinite(data39)) {
+            if (data39 > 86400 || isNaN(data39)) {
+              const err100 = {
+                instancePath: instancePath + '/spec/quarantineSeconds',
+                schemaPath: '#/properties/spec/properties/quarantineSeconds/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 86400 },
+                message: 'must be <= 86400',
+              };
+              if (vErrors === null) {
+                vErrors = [err100];
+              } else {
+                vErrors.push(err100);
+              }
+              errors++;
             }
-            errors++;
-          }
-        }
-        if (data3.clusterServices !== undefined) {
-          const data40 = data3.clusterServices;
-          if (Array.isArray(data40)) {
-            if (data40.length > 16) {
+            if (data39 < 0 || isNaN(data39)) {
               const err101 = {
-                instancePath: instancePath + '/spec/clusterServices',
-                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
+                instancePath: instancePath + '/spec/quarantineSeconds',
+                schemaPath: '#/properties/spec/properties/quarantineSeconds/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
               };
               if (vErrors === null) {
                 vErrors = [err101];
@@ -45382,132 +45435,134 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len6 = data40.length;
-            for (let i6 = 0; i6 < len6; i6++) {
-              const data41 = data40[i6];
-              if (data41 && typeof data41 == 'object' && !Array.isArray(data41)) {
-                if (data41.namespace === undefined) {
-                  const err102 = {
-                    instancePath: instancePath + '/spec/clusterServices/' + i6,
-                    schemaPath: '#/properties/spec/properties/clusterServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'namespace' },
-                    message: "must have required property '" + 'namespace' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err102];
-                  } else {
-                    vErrors.push(err102);
-                  }
-                  errors++;
-                }
-                if (data41.name === undefined) {
-                  const err103 = {
-                    instancePath: instancePath + '/spec/clusterServices/' + i6,
-                    schemaPath: '#/properties/spec/properties/clusterServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'name' },
-                    message: "must have required property '" + 'name' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err103];
-                  } else {
-                    vErrors.push(err103);
-                  }
-                  errors++;
-                }
-                for (const key5 in data41) {
-                  if (!(key5 === 'namespace' || key5 === 'name')) {
-                    const err104 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6,
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key5 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err104];
-                    } else {
-                      vErrors.push(err104);
-                    }
-                    errors++;
-                  }
-                }
-                if (data41.namespace !== undefined) {
-                  const data42 = data41.namespace;
-                  if (typeof data42 === 'string') {
-                    if (data42.length > 63) {
-                      const err105 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err105];
-                      } else {
-                        vErrors.push(err105);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err106 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err106];
-                    } else {
-                      vErrors.push(err106);
-                    }
-                    errors++;
-                  }
-                }
-                if (data41.name !== undefined) {
-                  const data43 = data41.name;
-                  if (typeof data43 === 'string') {
-                    if (data43.length > 63) {
-                      const err107 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err107];
-                      } else {
-                        vErrors.push(err107);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err108 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err108];
-                    } else {
-                      vErrors.push(err108);
-                    }
-                    errors++;
-                  }
-                }
+          }
+        }
+        if (data3.policyEnforcement !== undefined) {
+          const data40 = data3.policyEnforcement;
+          if (typeof data40 !== 'string') {
+            const err102 = {
+              instancePath: instancePath + '/spec/policyEnforcement',
+              schemaPath: '#/properties/spec/properties/policyEnforcement/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err102];
+            } else {
+              vErrors.push(err102);
+            }
+            errors++;
+          }
+          if (!(data40 === 'Strict' || data40 === 'Legacy')) {
+            const err103 = {
+              instancePath: instancePath + '/spec/policyEnforcement',
+              schemaPath: '#/properties/spec/properties/policyEnforcement/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.policyEnforcement.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err103];
+            } else {
+              vErrors.push(err103);
+            }
+            errors++;
+          }
+        }
+        if (data3.policyRanges !== undefined) {
+          const data41 = data3.policyRanges;
+          if (typeof data41 !== 'string') {
+            const err104 = {
+              instancePath: instancePath + '/spec/policyRanges',
+              schemaPath: '#/properties/spec/properties/policyRanges/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err104];
+            } else {
+              vErrors.push(err104);
+            }
+            errors++;
+          }
+          if (!(data41 === 'Exact' || data41 === 'Legacy')) {
+            const err105 = {
+              instancePath: instancePath + '/spec/policyRanges',
+              schemaPath: '#/properties/spec/properties/policyRanges/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.policyRanges.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err105];
+            } else {
+              vErrors.push(err105);
+            }
+            errors++;
+          }
+        }
+        if (data3.misplacedPods !== undefined) {
+          const data42 = data3.misplacedPods;
+          if (typeof data42 !== 'string') {
+            const err106 = {
+              instancePath: instancePath + '/spec/misplacedPods',
+              schemaPath: '#/properties/spec/properties/misplacedPods/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err106];
+            } else {
+              vErrors.push(err106);
+            }
+            errors++;
+          }
+          if (!(data42 === 'Evict' || data42 === 'Report')) {
+            const err107 = {
+              instancePath: instancePath + '/spec/misplacedPods',
+              schemaPath: '#/properties/spec/properties/misplacedPods/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.misplacedPods.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err107];
+            } else {
+              vErrors.push(err107);
+            }
+            errors++;
+          }
+        }
+        if (data3.compatibility !== undefined) {
+          const data43 = data3.compatibility;
+          if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
+            if (Object.keys(data43).length > 64) {
+              const err108 = {
+                instancePath: instancePath + '/spec/compatibility',
+                schemaPath: '#/properties/spec/properties/compatibility/maxProperties',
+                keyword: 'maxProperties',
+                params: { limit: 64 },
+                message: 'must NOT have more than 64 properties',
+              };
+              if (vErrors === null) {
+                vErrors = [err108];
               } else {
+                vErrors.push(err108);
+              }
+              errors++;
+            }
+            for (const key7 in data43) {
+              const data44 = data43[key7];
+              if (typeof data44 !== 'string') {
                 const err109 = {
-                  instancePath: instancePath + '/spec/clusterServices/' + i6,
-                  schemaPath: '#/properties/spec/properties/clusterServices/items/type',
+                  instancePath: instancePath + '/spec/compatibility/' + key7.replace(/~/g, '~0').replace(/\//g, '~1'),
+                  schemaPath: '#/properties/spec/properties/compatibility/additionalProperties/type',
                   keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err109];
@@ -45516,218 +45571,218 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
+              if (!(data44 === 'Old' || data44 === 'New')) {
+                const err110 = {
+                  instancePath: instancePath + '/spec/compatibility/' + key7.replace(/~/g, '~0').replace(/\//g, '~1'),
+                  schemaPath: '#/properties/spec/properties/compatibility/additionalProperties/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.compatibility.additionalProperties.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err110];
+                } else {
+                  vErrors.push(err110);
+                }
+                errors++;
+              }
             }
           } else {
-            const err110 = {
-              instancePath: instancePath + '/spec/clusterServices',
-              schemaPath: '#/properties/spec/properties/clusterServices/type',
+            const err111 = {
+              instancePath: instancePath + '/spec/compatibility',
+              schemaPath: '#/properties/spec/properties/compatibility/type',
               keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
+              params: { type: 'object' },
+              message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err110];
+              vErrors = [err111];
             } else {
-              vErrors.push(err110);
+              vErrors.push(err111);
             }
             errors++;
           }
         }
-        if (data3.dns !== undefined) {
-          const data44 = data3.dns;
-          if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
-            if (data44.service === undefined) {
-              const err111 = {
-                instancePath: instancePath + '/spec/dns',
-                schemaPath: '#/properties/spec/properties/dns/required',
-                keyword: 'required',
-                params: { missingProperty: 'service' },
-                message: "must have required property '" + 'service' + "'",
+        if (data3.narrowWatches !== undefined) {
+          const data45 = data3.narrowWatches;
+          if (typeof data45 !== 'string') {
+            const err112 = {
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err112];
+            } else {
+              vErrors.push(err112);
+            }
+            errors++;
+          }
+          if (!(data45 === 'Enabled' || data45 === 'Disabled')) {
+            const err113 = {
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err113];
+            } else {
+              vErrors.push(err113);
+            }
+            errors++;
+          }
+        }
+        if (data3.routedShortcut !== undefined) {
+          const data46 = data3.routedShortcut;
+          if (typeof data46 !== 'string') {
+            const err114 = {
+              instancePath: instancePath + '/spec/routedShortcut',
+              schemaPath: '#/properties/spec/properties/routedShortcut/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err114];
+            } else {
+              vErrors.push(err114);
+            }
+            errors++;
+          }
+          if (!(data46 === 'Enabled' || data46 === 'Disabled')) {
+            const err115 = {
+              instancePath: instancePath + '/spec/routedShortcut',
+              schemaPath: '#/properties/spec/properties/routedShortcut/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.routedShortcut.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err115];
+            } else {
+              vErrors.push(err115);
+            }
+            errors++;
+          }
+        }
+        if (data3.connectionsPerPod !== undefined) {
+          const data47 = data3.connectionsPerPod;
+          if (!(typeof data47 == 'number' && !(data47 % 1) && !isNaN(data47) && isFinite(data47))) {
+            const err116 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err116];
+            } else {
+              vErrors.push(err116);
+            }
+            errors++;
+          }
+          if (typeof data47 == 'number' && isFinite(data47)) {
+            if (data47 > 100000000 || isNaN(data47)) {
+              const err117 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 100000000 },
+                message: 'must be <= 100000000',
               };
               if (vErrors === null) {
-                vErrors = [err111];
+                vErrors = [err117];
               } else {
-                vErrors.push(err111);
+                vErrors.push(err117);
               }
               errors++;
             }
-            if (data44.retentionSeconds === undefined) {
-              const err112 = {
-                instancePath: instancePath + '/spec/dns',
-                schemaPath: '#/properties/spec/properties/dns/required',
-                keyword: 'required',
-                params: { missingProperty: 'retentionSeconds' },
-                message: "must have required property '" + 'retentionSeconds' + "'",
+            if (data47 < 0 || isNaN(data47)) {
+              const err118 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
               };
               if (vErrors === null) {
-                vErrors = [err112];
+                vErrors = [err118];
               } else {
-                vErrors.push(err112);
+                vErrors.push(err118);
               }
               errors++;
             }
-            for (const key6 in data44) {
-              if (!(key6 === 'service' || key6 === 'clusterDomain' || key6 === 'retentionSeconds')) {
-                const err113 = {
-                  instancePath: instancePath + '/spec/dns',
-                  schemaPath: '#/properties/spec/properties/dns/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key6 },
-                  message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err113];
-                } else {
-                  vErrors.push(err113);
-                }
-                errors++;
-              }
+          }
+        }
+        if (data3.externalIPs !== undefined) {
+          const data48 = data3.externalIPs;
+          if (typeof data48 !== 'string') {
+            const err119 = {
+              instancePath: instancePath + '/spec/externalIPs',
+              schemaPath: '#/properties/spec/properties/externalIPs/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err119];
+            } else {
+              vErrors.push(err119);
             }
-            if (data44.service !== undefined) {
-              const data45 = data44.service;
-              if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
-                if (data45.namespace === undefined) {
-                  const err114 = {
-                    instancePath: instancePath + '/spec/dns/service',
-                    schemaPath: '#/properties/spec/properties/dns/properties/service/required',
+            errors++;
+          }
+          if (!(data48 === 'Serve' || data48 === 'Ignore')) {
+            const err120 = {
+              instancePath: instancePath + '/spec/externalIPs',
+              schemaPath: '#/properties/spec/properties/externalIPs/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.externalIPs.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err120];
+            } else {
+              vErrors.push(err120);
+            }
+            errors++;
+          }
+        }
+        if (data3.clusterServices !== undefined) {
+          const data49 = data3.clusterServices;
+          if (Array.isArray(data49)) {
+            if (data49.length > 16) {
+              const err121 = {
+                instancePath: instancePath + '/spec/clusterServices',
+                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err121];
+              } else {
+                vErrors.push(err121);
+              }
+              errors++;
+            }
+            const len8 = data49.length;
+            for (let i8 = 0; i8 < len8; i8++) {
+              const data50 = data49[i8];
+              if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
+                if (data50.namespace === undefined) {
+                  const err122 = {
+                    instancePath: instancePath + '/spec/clusterServices/' + i8,
+                    schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
                     params: { missingProperty: 'namespace' },
                     message: "must have required property '" + 'namespace' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err114];
-                  } else {
-                    vErrors.push(err114);
-                  }
-                  errors++;
-                }
-                if (data45.name === undefined) {
-                  const err115 = {
-                    instancePath: instancePath + '/spec/dns/service',
-                    schemaPath: '#/properties/spec/properties/dns/properties/service/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'name' },
-                    message: "must have required property '" + 'name' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err115];
-                  } else {
-                    vErrors.push(err115);
-                  }
-                  errors++;
-                }
-                for (const key7 in data45) {
-                  if (!(key7 === 'namespace' || key7 === 'name')) {
-                    const err116 = {
-                      instancePath: instancePath + '/spec/dns/service',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key7 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err116];
-                    } else {
-                      vErrors.push(err116);
-                    }
-                    errors++;
-                  }
-                }
-                if (data45.namespace !== undefined) {
-                  const data46 = data45.namespace;
-                  if (typeof data46 === 'string') {
-                    if (data46.length > 63) {
-                      const err117 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err117];
-                      } else {
-                        vErrors.push(err117);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err118 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err118];
-                    } else {
-                      vErrors.push(err118);
-                    }
-                    errors++;
-                  }
-                }
-                if (data45.name !== undefined) {
-                  const data47 = data45.name;
-                  if (typeof data47 === 'string') {
-                    if (data47.length > 63) {
-                      const err119 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err119];
-                      } else {
-                        vErrors.push(err119);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err120 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err120];
-                    } else {
-                      vErrors.push(err120);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err121 = {
-                  instancePath: instancePath + '/spec/dns/service',
-                  schemaPath: '#/properties/spec/properties/dns/properties/service/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err121];
-                } else {
-                  vErrors.push(err121);
-                }
-                errors++;
-              }
-            }
-            if (data44.clusterDomain !== undefined) {
-              const data48 = data44.clusterDomain;
-              if (typeof data48 === 'string') {
-                if (data48.length > 253) {
-                  const err122 = {
-                    instancePath: instancePath + '/spec/dns/clusterDomain',
-                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
                   };
                   if (vErrors === null) {
                     vErrors = [err122];
@@ -45736,148 +45791,148 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
+                if (data50.name === undefined) {
+                  const err123 = {
+                    instancePath: instancePath + '/spec/clusterServices/' + i8,
+                    schemaPath: '#/properties/spec/properties/clusterServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err123];
+                  } else {
+                    vErrors.push(err123);
+                  }
+                  errors++;
+                }
+                for (const key8 in data50) {
+                  if (!(key8 === 'namespace' || key8 === 'name')) {
+                    const err124 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i8,
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key8 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err124];
+                    } else {
+                      vErrors.push(err124);
+                    }
+                    errors++;
+                  }
+                }
+                if (data50.namespace !== undefined) {
+                  const data51 = data50.namespace;
+                  if (typeof data51 === 'string') {
+                    if (data51.length > 63) {
+                      const err125 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i8 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err125];
+                      } else {
+                        vErrors.push(err125);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err126 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i8 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err126];
+                    } else {
+                      vErrors.push(err126);
+                    }
+                    errors++;
+                  }
+                }
+                if (data50.name !== undefined) {
+                  const data52 = data50.name;
+                  if (typeof data52 === 'string') {
+                    if (data52.length > 63) {
+                      const err127 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i8 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err127];
+                      } else {
+                        vErrors.push(err127);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err128 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i8 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err128];
+                    } else {
+                      vErrors.push(err128);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err123 = {
-                  instancePath: instancePath + '/spec/dns/clusterDomain',
-                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
+                const err129 = {
+                  instancePath: instancePath + '/spec/clusterServices/' + i8,
+                  schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  params: { type: 'object' },
+                  message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err123];
+                  vErrors = [err129];
                 } else {
-                  vErrors.push(err123);
+                  vErrors.push(err129);
                 }
                 errors++;
-              }
-            }
-            if (data44.retentionSeconds !== undefined) {
-              const data49 = data44.retentionSeconds;
-              if (!(typeof data49 == 'number' && !(data49 % 1) && !isNaN(data49) && isFinite(data49))) {
-                const err124 = {
-                  instancePath: instancePath + '/spec/dns/retentionSeconds',
-                  schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err124];
-                } else {
-                  vErrors.push(err124);
-                }
-                errors++;
-              }
-              if (typeof data49 == 'number' && isFinite(data49)) {
-                if (data49 > 604800 || isNaN(data49)) {
-                  const err125 = {
-                    instancePath: instancePath + '/spec/dns/retentionSeconds',
-                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 604800 },
-                    message: 'must be <= 604800',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err125];
-                  } else {
-                    vErrors.push(err125);
-                  }
-                  errors++;
-                }
-                if (data49 < 60 || isNaN(data49)) {
-                  const err126 = {
-                    instancePath: instancePath + '/spec/dns/retentionSeconds',
-                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 60 },
-                    message: 'must be >= 60',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err126];
-                  } else {
-                    vErrors.push(err126);
-                  }
-                  errors++;
-                }
               }
             }
           } else {
-            const err127 = {
-              instancePath: instancePath + '/spec/dns',
-              schemaPath: '#/properties/spec/properties/dns/type',
+            const err130 = {
+              instancePath: instancePath + '/spec/clusterServices',
+              schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
+              params: { type: 'array' },
+              message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err127];
+              vErrors = [err130];
             } else {
-              vErrors.push(err127);
+              vErrors.push(err130);
             }
             errors++;
           }
         }
-        if (data3.flowHistoryMinutes !== undefined) {
-          const data50 = data3.flowHistoryMinutes;
-          if (!(typeof data50 == 'number' && !(data50 % 1) && !isNaN(data50) && isFinite(data50))) {
-            const err128 = {
-              instancePath: instancePath + '/spec/flowHistoryMinutes',
-              schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err128];
-            } else {
-              vErrors.push(err128);
-            }
-            errors++;
-          }
-          if (typeof data50 == 'number' && isFinite(data50)) {
-            if (data50 > 60 || isNaN(data50)) {
-              const err129 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
-                keyword: 'maximum',
-                params: { comparison: '<=', limit: 60 },
-                message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err129];
-              } else {
-                vErrors.push(err129);
-              }
-              errors++;
-            }
-            if (data50 < 1 || isNaN(data50)) {
-              const err130 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err130];
-              } else {
-                vErrors.push(err130);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data51 = data3.bfd;
-          if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
-            if (data51.minRxMilliseconds === undefined) {
+        if (data3.dns !== undefined) {
+          const data53 = data3.dns;
+          if (data53 && typeof data53 == 'object' && !Array.isArray(data53)) {
+            if (data53.service === undefined) {
               const err131 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
+                instancePath: instancePath + '/spec/dns',
+                schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
+                params: { missingProperty: 'service' },
+                message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err131];
@@ -45886,13 +45941,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data51.minTxMilliseconds === undefined) {
+            if (data53.retentionSeconds === undefined) {
               const err132 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
+                instancePath: instancePath + '/spec/dns',
+                schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                params: { missingProperty: 'retentionSeconds' },
+                message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err132];
@@ -45901,147 +45956,149 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data51.multiplier === undefined) {
-              const err133 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err133];
-              } else {
-                vErrors.push(err133);
-              }
-              errors++;
-            }
-            for (const key8 in data51) {
-              if (!(key8 === 'minRxMilliseconds' || key8 === 'minTxMilliseconds' || key8 === 'multiplier')) {
-                const err134 = {
-                  instancePath: instancePath + '/spec/bfd',
-                  schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
+            for (const key9 in data53) {
+              if (!(key9 === 'service' || key9 === 'clusterDomain' || key9 === 'retentionSeconds')) {
+                const err133 = {
+                  instancePath: instancePath + '/spec/dns',
+                  schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key8 },
+                  params: { additionalProperty: key9 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err134];
+                  vErrors = [err133];
                 } else {
-                  vErrors.push(err134);
+                  vErrors.push(err133);
                 }
                 errors++;
               }
             }
-            if (data51.minRxMilliseconds !== undefined) {
-              const data52 = data51.minRxMilliseconds;
-              if (!(typeof data52 == 'number' && !(data52 % 1) && !isNaN(data52) && isFinite(data52))) {
-                const err135 = {
-                  instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err135];
-                } else {
-                  vErrors.push(err135);
-                }
-                errors++;
-              }
-              if (typeof data52 == 'number' && isFinite(data52)) {
-                if (data52 > 60000 || isNaN(data52)) {
-                  const err136 = {
-                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
+            if (data53.service !== undefined) {
+              const data54 = data53.service;
+              if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
+                if (data54.namespace === undefined) {
+                  const err134 = {
+                    instancePath: instancePath + '/spec/dns/service',
+                    schemaPath: '#/properties/spec/properties/dns/properties/service/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespace' },
+                    message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err136];
+                    vErrors = [err134];
                   } else {
-                    vErrors.push(err136);
+                    vErrors.push(err134);
                   }
                   errors++;
                 }
-                if (data52 < 100 || isNaN(data52)) {
-                  const err137 = {
-                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
+                if (data54.name === undefined) {
+                  const err135 = {
+                    instancePath: instancePath + '/spec/dns/service',
+                    schemaPath: '#/properties/spec/properties/dns/properties/service/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err137];
+                    vErrors = [err135];
                   } else {
-                    vErrors.push(err137);
+                    vErrors.push(err135);
                   }
                   errors++;
                 }
-              }
-            }
-            if (data51.minTxMilliseconds !== undefined) {
-              const data53 = data51.minTxMilliseconds;
-              if (!(typeof data53 == 'number' && !(data53 % 1) && !isNaN(data53) && isFinite(data53))) {
-                const err138 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err138];
-                } else {
-                  vErrors.push(err138);
-                }
-                errors++;
-              }
-              if (typeof data53 == 'number' && isFinite(data53)) {
-                if (data53 > 60000 || isNaN(data53)) {
-                  const err139 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err139];
-                  } else {
-                    vErrors.push(err139);
+                for (const key10 in data54) {
+                  if (!(key10 === 'namespace' || key10 === 'name')) {
+                    const err136 = {
+                      instancePath: instancePath + '/spec/dns/service',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key10 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err136];
+                    } else {
+                      vErrors.push(err136);
+                    }
+                    errors++;
                   }
-                  errors++;
                 }
-                if (data53 < 100 || isNaN(data53)) {
-                  const err140 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err140];
+                if (data54.namespace !== undefined) {
+                  const data55 = data54.namespace;
+                  if (typeof data55 === 'string') {
+                    if (data55.length > 63) {
+                      const err137 = {
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err137];
+                      } else {
+                        vErrors.push(err137);
+                      }
+                      errors++;
+                    }
                   } else {
-                    vErrors.push(err140);
+                    const err138 = {
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err138];
+                    } else {
+                      vErrors.push(err138);
+                    }
+                    errors++;
                   }
-                  errors++;
                 }
-              }
-            }
-            if (data51.multiplier !== undefined) {
-              const data54 = data51.multiplier;
-              if (!(typeof data54 == 'number' && !(data54 % 1) && !isNaN(data54) && isFinite(data54))) {
+                if (data54.name !== undefined) {
+                  const data56 = data54.name;
+                  if (typeof data56 === 'string') {
+                    if (data56.length > 63) {
+                      const err139 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err139];
+                      } else {
+                        vErrors.push(err139);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err140 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err140];
+                    } else {
+                      vErrors.push(err140);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
                 const err141 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  instancePath: instancePath + '/spec/dns/service',
+                  schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
+                  params: { type: 'object' },
+                  message: 'must be object',
                 };
                 if (vErrors === null) {
                   vErrors = [err141];
@@ -46050,14 +46107,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (typeof data54 == 'number' && isFinite(data54)) {
-                if (data54 > 20 || isNaN(data54)) {
+            }
+            if (data53.clusterDomain !== undefined) {
+              const data57 = data53.clusterDomain;
+              if (typeof data57 === 'string') {
+                if (data57.length > 253) {
                   const err142 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    instancePath: instancePath + '/spec/dns/clusterDomain',
+                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
                   };
                   if (vErrors === null) {
                     vErrors = [err142];
@@ -46066,8 +46126,338 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data54 < 2 || isNaN(data54)) {
-                  const err143 = {
+              } else {
+                const err143 = {
+                  instancePath: instancePath + '/spec/dns/clusterDomain',
+                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err143];
+                } else {
+                  vErrors.push(err143);
+                }
+                errors++;
+              }
+            }
+            if (data53.retentionSeconds !== undefined) {
+              const data58 = data53.retentionSeconds;
+              if (!(typeof data58 == 'number' && !(data58 % 1) && !isNaN(data58) && isFinite(data58))) {
+                const err144 = {
+                  instancePath: instancePath + '/spec/dns/retentionSeconds',
+                  schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err144];
+                } else {
+                  vErrors.push(err144);
+                }
+                errors++;
+              }
+              if (typeof data58 == 'number' && isFinite(data58)) {
+                if (data58 > 604800 || isNaN(data58)) {
+                  const err145 = {
+                    instancePath: instancePath + '/spec/dns/retentionSeconds',
+                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 604800 },
+                    message: 'must be <= 604800',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err145];
+                  } else {
+                    vErrors.push(err145);
+                  }
+                  errors++;
+                }
+                if (data58 < 60 || isNaN(data58)) {
+                  const err146 = {
+                    instancePath: instancePath + '/spec/dns/retentionSeconds',
+                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 60 },
+                    message: 'must be >= 60',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err146];
+                  } else {
+                    vErrors.push(err146);
+                  }
+                  errors++;
+                }
+              }
+            }
+          } else {
+            const err147 = {
+              instancePath: instancePath + '/spec/dns',
+              schemaPath: '#/properties/spec/properties/dns/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err147];
+            } else {
+              vErrors.push(err147);
+            }
+            errors++;
+          }
+        }
+        if (data3.flowHistoryMinutes !== undefined) {
+          const data59 = data3.flowHistoryMinutes;
+          if (!(typeof data59 == 'number' && !(data59 % 1) && !isNaN(data59) && isFinite(data59))) {
+            const err148 = {
+              instancePath: instancePath + '/spec/flowHistoryMinutes',
+              schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err148];
+            } else {
+              vErrors.push(err148);
+            }
+            errors++;
+          }
+          if (typeof data59 == 'number' && isFinite(data59)) {
+            if (data59 > 60 || isNaN(data59)) {
+              const err149 = {
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 60 },
+                message: 'must be <= 60',
+              };
+              if (vErrors === null) {
+                vErrors = [err149];
+              } else {
+                vErrors.push(err149);
+              }
+              errors++;
+            }
+            if (data59 < 1 || isNaN(data59)) {
+              const err150 = {
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
+              };
+              if (vErrors === null) {
+                vErrors = [err150];
+              } else {
+                vErrors.push(err150);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data60 = data3.bfd;
+          if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
+            if (data60.minRxMilliseconds === undefined) {
+              const err151 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err151];
+              } else {
+                vErrors.push(err151);
+              }
+              errors++;
+            }
+            if (data60.minTxMilliseconds === undefined) {
+              const err152 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err152];
+              } else {
+                vErrors.push(err152);
+              }
+              errors++;
+            }
+            if (data60.multiplier === undefined) {
+              const err153 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err153];
+              } else {
+                vErrors.push(err153);
+              }
+              errors++;
+            }
+            for (const key11 in data60) {
+              if (!(key11 === 'minRxMilliseconds' || key11 === 'minTxMilliseconds' || key11 === 'multiplier')) {
+                const err154 = {
+                  instancePath: instancePath + '/spec/bfd',
+                  schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key11 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err154];
+                } else {
+                  vErrors.push(err154);
+                }
+                errors++;
+              }
+            }
+            if (data60.minRxMilliseconds !== undefined) {
+              const data61 = data60.minRxMilliseconds;
+              if (!(typeof data61 == 'number' && !(data61 % 1) && !isNaN(data61) && isFinite(data61))) {
+                const err155 = {
+                  instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err155];
+                } else {
+                  vErrors.push(err155);
+                }
+                errors++;
+              }
+              if (typeof data61 == 'number' && isFinite(data61)) {
+                if (data61 > 60000 || isNaN(data61)) {
+                  const err156 = {
+                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err156];
+                  } else {
+                    vErrors.push(err156);
+                  }
+                  errors++;
+                }
+                if (data61 < 100 || isNaN(data61)) {
+                  const err157 = {
+                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err157];
+                  } else {
+                    vErrors.push(err157);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data60.minTxMilliseconds !== undefined) {
+              const data62 = data60.minTxMilliseconds;
+              if (!(typeof data62 == 'number' && !(data62 % 1) && !isNaN(data62) && isFinite(data62))) {
+                const err158 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err158];
+                } else {
+                  vErrors.push(err158);
+                }
+                errors++;
+              }
+              if (typeof data62 == 'number' && isFinite(data62)) {
+                if (data62 > 60000 || isNaN(data62)) {
+                  const err159 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err159];
+                  } else {
+                    vErrors.push(err159);
+                  }
+                  errors++;
+                }
+                if (data62 < 100 || isNaN(data62)) {
+                  const err160 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err160];
+                  } else {
+                    vErrors.push(err160);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data60.multiplier !== undefined) {
+              const data63 = data60.multiplier;
+              if (!(typeof data63 == 'number' && !(data63 % 1) && !isNaN(data63) && isFinite(data63))) {
+                const err161 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err161];
+                } else {
+                  vErrors.push(err161);
+                }
+                errors++;
+              }
+              if (typeof data63 == 'number' && isFinite(data63)) {
+                if (data63 > 20 || isNaN(data63)) {
+                  const err162 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err162];
+                  } else {
+                    vErrors.push(err162);
+                  }
+                  errors++;
+                }
+                if (data63 < 2 || isNaN(data63)) {
+                  const err163 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -46075,16 +46465,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err143];
+                    vErrors = [err163];
                   } else {
-                    vErrors.push(err143);
+                    vErrors.push(err163);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err144 = {
+            const err164 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -46092,18 +46482,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err144];
+              vErrors = [err164];
             } else {
-              vErrors.push(err144);
+              vErrors.push(err164);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data55 = data3.mirroring;
-          if (data55 && typeof data55 == 'object' && !Array.isArray(data55)) {
-            if (data55.nodeInterfaces === undefined) {
-              const err145 = {
+          const data64 = data3.mirroring;
+          if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
+            if (data64.nodeInterfaces === undefined) {
+              const err165 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -46111,41 +46501,41 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err145];
+                vErrors = [err165];
               } else {
-                vErrors.push(err145);
+                vErrors.push(err165);
               }
               errors++;
             }
-            for (const key9 in data55) {
+            for (const key12 in data64) {
               if (
                 !(
-                  key9 === 'nodeInterfaces' ||
-                  key9 === 'collectors' ||
-                  key9 === 'namespaceSelector' ||
-                  key9 === 'nodeMirror' ||
-                  key9 === 'sessionsPerNamespace'
+                  key12 === 'nodeInterfaces' ||
+                  key12 === 'collectors' ||
+                  key12 === 'namespaceSelector' ||
+                  key12 === 'nodeMirror' ||
+                  key12 === 'sessionsPerNamespace'
                 )
               ) {
-                const err146 = {
+                const err166 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key9 },
+                  params: { additionalProperty: key12 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err146];
+                  vErrors = [err166];
                 } else {
-                  vErrors.push(err146);
+                  vErrors.push(err166);
                 }
                 errors++;
               }
             }
-            if (data55.nodeInterfaces !== undefined) {
-              const data56 = data55.nodeInterfaces;
-              if (typeof data56 !== 'string') {
-                const err147 = {
+            if (data64.nodeInterfaces !== undefined) {
+              const data65 = data64.nodeInterfaces;
+              if (typeof data65 !== 'string') {
+                const err167 = {
                   instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
                   keyword: 'type',
@@ -46153,14 +46543,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err147];
+                  vErrors = [err167];
                 } else {
-                  vErrors.push(err147);
+                  vErrors.push(err167);
                 }
                 errors++;
               }
-              if (!(data56 === 'Allowed' || data56 === 'Denied')) {
-                const err148 = {
+              if (!(data65 === 'Allowed' || data65 === 'Denied')) {
+                const err168 = {
                   instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
                   keyword: 'enum',
@@ -46170,18 +46560,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err148];
+                  vErrors = [err168];
                 } else {
-                  vErrors.push(err148);
+                  vErrors.push(err168);
                 }
                 errors++;
               }
             }
-            if (data55.collectors !== undefined) {
-              const data57 = data55.collectors;
-              if (Array.isArray(data57)) {
-                if (data57.length > 32) {
-                  const err149 = {
+            if (data64.collectors !== undefined) {
+              const data66 = data64.collectors;
+              if (Array.isArray(data66)) {
+                if (data66.length > 32) {
+                  const err169 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -46189,78 +46579,78 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err149];
+                    vErrors = [err169];
                   } else {
-                    vErrors.push(err149);
+                    vErrors.push(err169);
                   }
                   errors++;
                 }
-                const len7 = data57.length;
-                for (let i7 = 0; i7 < len7; i7++) {
-                  const data58 = data57[i7];
-                  if (typeof data58 === 'string') {
-                    if (data58.length > 64) {
-                      const err150 = {
-                        instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
+                const len9 = data66.length;
+                for (let i9 = 0; i9 < len9; i9++) {
+                  const data67 = data66[i9];
+                  if (typeof data67 === 'string') {
+                    if (data67.length > 64) {
+                      const err170 = {
+                        instancePath: instancePath + '/spec/mirroring/collectors/' + i9,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 64 },
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err150];
+                        vErrors = [err170];
                       } else {
-                        vErrors.push(err150);
+                        vErrors.push(err170);
                       }
                       errors++;
                     }
                   } else {
-                    const err151 = {
-                      instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
+                    const err171 = {
+                      instancePath: instancePath + '/spec/mirroring/collectors/' + i9,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err151];
+                      vErrors = [err171];
                     } else {
-                      vErrors.push(err151);
+                      vErrors.push(err171);
                     }
                     errors++;
                   }
                 }
-                let i8 = data57.length;
+                let i10 = data66.length;
                 let j0;
-                if (i8 > 1) {
+                if (i10 > 1) {
                   const indices0 = {};
-                  for (; i8--; ) {
-                    const item0 = data57[i8];
+                  for (; i10--; ) {
+                    const item0 = data66[i10];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err152 = {
+                      const err172 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
-                        params: { i: i8, j: j0 },
-                        message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
+                        params: { i: i10, j: j0 },
+                        message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i10 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err152];
+                        vErrors = [err172];
                       } else {
-                        vErrors.push(err152);
+                        vErrors.push(err172);
                       }
                       errors++;
                       break;
                     }
-                    indices0[item0] = i8;
+                    indices0[item0] = i10;
                   }
                 }
               } else {
-                const err153 = {
+                const err173 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -46268,39 +46658,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err153];
+                  vErrors = [err173];
                 } else {
-                  vErrors.push(err153);
+                  vErrors.push(err173);
                 }
                 errors++;
               }
             }
-            if (data55.namespaceSelector !== undefined) {
-              const data59 = data55.namespaceSelector;
-              if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
-                for (const key10 in data59) {
-                  if (!(key10 === 'matchLabels' || key10 === 'matchExpressions')) {
-                    const err154 = {
+            if (data64.namespaceSelector !== undefined) {
+              const data68 = data64.namespaceSelector;
+              if (data68 && typeof data68 == 'object' && !Array.isArray(data68)) {
+                for (const key13 in data68) {
+                  if (!(key13 === 'matchLabels' || key13 === 'matchExpressions')) {
+                    const err174 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key10 },
+                      params: { additionalProperty: key13 },
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err154];
+                      vErrors = [err174];
                     } else {
-                      vErrors.push(err154);
+                      vErrors.push(err174);
                     }
                     errors++;
                   }
                 }
-                if (data59.matchLabels !== undefined) {
-                  const data60 = data59.matchLabels;
-                  if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
-                    if (Object.keys(data60).length > 32) {
-                      const err155 = {
+                if (data68.matchLabels !== undefined) {
+                  const data69 = data68.matchLabels;
+                  if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
+                    if (Object.keys(data69).length > 32) {
+                      const err175 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -46309,21 +46699,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err155];
+                        vErrors = [err175];
                       } else {
-                        vErrors.push(err155);
+                        vErrors.push(err175);
                       }
                       errors++;
                     }
-                    for (const key11 in data60) {
-                      const data61 = data60[key11];
-                      if (typeof data61 === 'string') {
-                        if (data61.length > 63) {
-                          const err156 = {
+                    for (const key14 in data69) {
+                      const data70 = data69[key14];
+                      if (typeof data70 === 'string') {
+                        if (data70.length > 63) {
+                          const err176 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
-                              key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              key14.replace(/~/g, '~0').replace(/\//g, '~1'),
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
                             keyword: 'maxLength',
@@ -46331,18 +46721,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err156];
+                            vErrors = [err176];
                           } else {
-                            vErrors.push(err156);
+                            vErrors.push(err176);
                           }
                           errors++;
                         }
                       } else {
-                        const err157 = {
+                        const err177 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
-                            key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                            key14.replace(/~/g, '~0').replace(/\//g, '~1'),
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
                           keyword: 'type',
@@ -46350,15 +46740,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err157];
+                          vErrors = [err177];
                         } else {
-                          vErrors.push(err157);
+                          vErrors.push(err177);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err158 = {
+                    const err178 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -46367,18 +46757,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err158];
+                      vErrors = [err178];
                     } else {
-                      vErrors.push(err158);
+                      vErrors.push(err178);
                     }
                     errors++;
                   }
                 }
-                if (data59.matchExpressions !== undefined) {
-                  const data62 = data59.matchExpressions;
-                  if (Array.isArray(data62)) {
-                    if (data62.length > 16) {
-                      const err159 = {
+                if (data68.matchExpressions !== undefined) {
+                  const data71 = data68.matchExpressions;
+                  if (Array.isArray(data71)) {
+                    if (data71.length > 16) {
+                      const err179 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -46387,19 +46777,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err159];
+                        vErrors = [err179];
                       } else {
-                        vErrors.push(err159);
+                        vErrors.push(err179);
                       }
                       errors++;
                     }
-                    const len8 = data62.length;
-                    for (let i9 = 0; i9 < len8; i9++) {
-                      const data63 = data62[i9];
-                      if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
-                        if (data63.key === undefined) {
-                          const err160 = {
-                            instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
+                    const len10 = data71.length;
+                    for (let i11 = 0; i11 < len10; i11++) {
+                      const data72 = data71[i11];
+                      if (data72 && typeof data72 == 'object' && !Array.isArray(data72)) {
+                        if (data72.key === undefined) {
+                          const err180 = {
+                            instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
                             keyword: 'required',
@@ -46407,15 +46797,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err160];
+                            vErrors = [err180];
                           } else {
-                            vErrors.push(err160);
+                            vErrors.push(err180);
                           }
                           errors++;
                         }
-                        if (data63.operator === undefined) {
-                          const err161 = {
-                            instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
+                        if (data72.operator === undefined) {
+                          const err181 = {
+                            instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
                             keyword: 'required',
@@ -46423,37 +46813,37 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err161];
+                            vErrors = [err181];
                           } else {
-                            vErrors.push(err161);
+                            vErrors.push(err181);
                           }
                           errors++;
                         }
-                        for (const key12 in data63) {
-                          if (!(key12 === 'key' || key12 === 'operator' || key12 === 'values')) {
-                            const err162 = {
-                              instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
+                        for (const key15 in data72) {
+                          if (!(key15 === 'key' || key15 === 'operator' || key15 === 'values')) {
+                            const err182 = {
+                              instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
-                              params: { additionalProperty: key12 },
+                              params: { additionalProperty: key15 },
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err162];
+                              vErrors = [err182];
                             } else {
-                              vErrors.push(err162);
+                              vErrors.push(err182);
                             }
                             errors++;
                           }
                         }
-                        if (data63.key !== undefined) {
-                          const data64 = data63.key;
-                          if (typeof data64 === 'string') {
-                            if (data64.length > 317) {
-                              const err163 = {
+                        if (data72.key !== undefined) {
+                          const data73 = data72.key;
+                          if (typeof data73 === 'string') {
+                            if (data73.length > 317) {
+                              const err183 = {
                                 instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11 + '/key',
                                 schemaPath:
                                   '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
                                 keyword: 'maxLength',
@@ -46461,16 +46851,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 317 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err163];
+                                vErrors = [err183];
                               } else {
-                                vErrors.push(err163);
+                                vErrors.push(err183);
                               }
                               errors++;
                             }
                           } else {
-                            const err164 = {
+                            const err184 = {
                               instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11 + '/key',
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
                               keyword: 'type',
@@ -46478,19 +46868,22 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err164];
+                              vErrors = [err184];
                             } else {
-                              vErrors.push(err164);
+                              vErrors.push(err184);
                             }
                             errors++;
                           }
                         }
-                        if (data63.operator !== undefined) {
-                          const data65 = data63.operator;
-                          if (typeof data65 !== 'string') {
-                            const err165 = {
+                        if (data72.operator !== undefined) {
+                          const data74 = data72.operator;
+                          if (typeof data74 !== 'string') {
+                            const err185 = {
                               instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
+                                instancePath +
+                                '/spec/mirroring/namespaceSelector/matchExpressions/' +
+                                i11 +
+                                '/operator',
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
                               keyword: 'type',
@@ -46498,18 +46891,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err165];
+                              vErrors = [err185];
                             } else {
-                              vErrors.push(err165);
+                              vErrors.push(err185);
                             }
                             errors++;
                           }
                           if (
-                            !(data65 === 'In' || data65 === 'NotIn' || data65 === 'Exists' || data65 === 'DoesNotExist')
+                            !(data74 === 'In' || data74 === 'NotIn' || data74 === 'Exists' || data74 === 'DoesNotExist')
                           ) {
-                            const err166 = {
+                            const err186 = {
                               instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
+                                instancePath +
+                                '/spec/mirroring/namespaceSelector/matchExpressions/' +
+                                i11 +
+                                '/operator',
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
                               keyword: 'enum',
@@ -46521,20 +46917,23 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err166];
+                              vErrors = [err186];
                             } else {
-                              vErrors.push(err166);
+                              vErrors.push(err186);
                             }
                             errors++;
                           }
                         }
-                        if (data63.values !== undefined) {
-                          const data66 = data63.values;
-                          if (Array.isArray(data66)) {
-                            if (data66.length > 32) {
-                              const err167 = {
+                        if (data72.values !== undefined) {
+                          const data75 = data72.values;
+                          if (Array.isArray(data75)) {
+                            if (data75.length > 32) {
+                              const err187 = {
                                 instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
+                                  instancePath +
+                                  '/spec/mirroring/namespaceSelector/matchExpressions/' +
+                                  i11 +
+                                  '/values',
                                 schemaPath:
                                   '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
                                 keyword: 'maxItems',
@@ -46542,24 +46941,24 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err167];
+                                vErrors = [err187];
                               } else {
-                                vErrors.push(err167);
+                                vErrors.push(err187);
                               }
                               errors++;
                             }
-                            const len9 = data66.length;
-                            for (let i10 = 0; i10 < len9; i10++) {
-                              const data67 = data66[i10];
-                              if (typeof data67 === 'string') {
-                                if (data67.length > 63) {
-                                  const err168 = {
+                            const len11 = data75.length;
+                            for (let i12 = 0; i12 < len11; i12++) {
+                              const data76 = data75[i12];
+                              if (typeof data76 === 'string') {
+                                if (data76.length > 63) {
+                                  const err188 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
-                                      i9 +
+                                      i11 +
                                       '/values/' +
-                                      i10,
+                                      i12,
                                     schemaPath:
                                       '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
                                     keyword: 'maxLength',
@@ -46567,397 +46966,22 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err168];
+                                    vErrors = [err188];
                                   } else {
-                                    vErrors.push(err168);
+                                    vErrors.push(err188);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err169 = {
-                                  instancePath:
-                                    instancePath +
-                                    '/spec/mirroring/namespaceSelector/matchExpressions/' +
-                                    i9 +
-                                    '/values/' +
-                                    i10,
-                                  schemaPath:
-                                    '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
-                                  keyword: 'type',
-                                  params: { type: 'string' },
-                                  message: 'must be string',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err169];
-                                } else {
-                                  vErrors.push(err169);
-                                }
-                                errors++;
-                              }
-                            }
-                          } else {
-                            const err170 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
-                              keyword: 'type',
-                              params: { type: 'array' },
-                              message: 'must be array',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err170];
-                            } else {
-                              vErrors.push(err170);
-                            }
-                            errors++;
-                          }
-                        }
-                      } else {
-                        const err171 = {
-                          instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
-                          schemaPath:
-                            '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
-                          keyword: 'type',
-                          params: { type: 'object' },
-                          message: 'must be object',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err171];
-                        } else {
-                          vErrors.push(err171);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err172 = {
-                      instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
-                      schemaPath:
-                        '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
-                      keyword: 'type',
-                      params: { type: 'array' },
-                      message: 'must be array',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err172];
-                    } else {
-                      vErrors.push(err172);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err173 = {
-                  instancePath: instancePath + '/spec/mirroring/namespaceSelector',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err173];
-                } else {
-                  vErrors.push(err173);
-                }
-                errors++;
-              }
-            }
-            if (data55.nodeMirror !== undefined) {
-              const data68 = data55.nodeMirror;
-              if (data68 && typeof data68 == 'object' && !Array.isArray(data68)) {
-                if (data68.nodeSelector === undefined) {
-                  const err174 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'nodeSelector' },
-                    message: "must have required property '" + 'nodeSelector' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err174];
-                  } else {
-                    vErrors.push(err174);
-                  }
-                  errors++;
-                }
-                if (data68.interface === undefined) {
-                  const err175 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'interface' },
-                    message: "must have required property '" + 'interface' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err175];
-                  } else {
-                    vErrors.push(err175);
-                  }
-                  errors++;
-                }
-                if (data68.direction === undefined) {
-                  const err176 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'direction' },
-                    message: "must have required property '" + 'direction' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err176];
-                  } else {
-                    vErrors.push(err176);
-                  }
-                  errors++;
-                }
-                for (const key13 in data68) {
-                  if (!(key13 === 'nodeSelector' || key13 === 'interface' || key13 === 'direction')) {
-                    const err177 = {
-                      instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                      schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key13 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err177];
-                    } else {
-                      vErrors.push(err177);
-                    }
-                    errors++;
-                  }
-                }
-                if (data68.nodeSelector !== undefined) {
-                  const data69 = data68.nodeSelector;
-                  if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
-                    for (const key14 in data69) {
-                      if (!(key14 === 'matchLabels' || key14 === 'matchExpressions')) {
-                        const err178 = {
-                          instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
-                          schemaPath:
-                            '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key14 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err178];
-                        } else {
-                          vErrors.push(err178);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data69.matchLabels !== undefined) {
-                      const data70 = data69.matchLabels;
-                      if (data70 && typeof data70 == 'object' && !Array.isArray(data70)) {
-                        if (Object.keys(data70).length > 32) {
-                          const err179 = {
-                            instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
-                            schemaPath:
-                              '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/maxProperties',
-                            keyword: 'maxProperties',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 properties',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err179];
-                          } else {
-                            vErrors.push(err179);
-                          }
-                          errors++;
-                        }
-                        for (const key15 in data70) {
-                          const data71 = data70[key15];
-                          if (typeof data71 === 'string') {
-                            if (data71.length > 63) {
-                              const err180 = {
-                                instancePath:
-                                  instancePath +
-                                  '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
-                                  key15.replace(/~/g, '~0').replace(/\//g, '~1'),
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 63 },
-                                message: 'must NOT have more than 63 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err180];
-                              } else {
-                                vErrors.push(err180);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err181 = {
-                              instancePath:
-                                instancePath +
-                                '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
-                                key15.replace(/~/g, '~0').replace(/\//g, '~1'),
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err181];
-                            } else {
-                              vErrors.push(err181);
-                            }
-                            errors++;
-                          }
-                        }
-                      } else {
-                        const err182 = {
-                          instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
-                          schemaPath:
-                            '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/type',
-                          keyword: 'type',
-                          params: { type: 'object' },
-                          message: 'must be object',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err182];
-                        } else {
-                          vErrors.push(err182);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data69.matchExpressions !== undefined) {
-                      const data72 = data69.matchExpressions;
-                      if (Array.isArray(data72)) {
-                        if (data72.length > 16) {
-                          const err183 = {
-                            instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
-                            schemaPath:
-                              '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/maxItems',
-                            keyword: 'maxItems',
-                            params: { limit: 16 },
-                            message: 'must NOT have more than 16 items',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err183];
-                          } else {
-                            vErrors.push(err183);
-                          }
-                          errors++;
-                        }
-                        const len10 = data72.length;
-                        for (let i11 = 0; i11 < len10; i11++) {
-                          const data73 = data72[i11];
-                          if (data73 && typeof data73 == 'object' && !Array.isArray(data73)) {
-                            if (data73.key === undefined) {
-                              const err184 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/required',
-                                keyword: 'required',
-                                params: { missingProperty: 'key' },
-                                message: "must have required property '" + 'key' + "'",
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err184];
-                              } else {
-                                vErrors.push(err184);
-                              }
-                              errors++;
-                            }
-                            if (data73.operator === undefined) {
-                              const err185 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/required',
-                                keyword: 'required',
-                                params: { missingProperty: 'operator' },
-                                message: "must have required property '" + 'operator' + "'",
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err185];
-                              } else {
-                                vErrors.push(err185);
-                              }
-                              errors++;
-                            }
-                            for (const key16 in data73) {
-                              if (!(key16 === 'key' || key16 === 'operator' || key16 === 'values')) {
-                                const err186 = {
-                                  instancePath:
-                                    instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
-                                  schemaPath:
-                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
-                                  keyword: 'additionalProperties',
-                                  params: { additionalProperty: key16 },
-                                  message: 'must NOT have additional properties',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err186];
-                                } else {
-                                  vErrors.push(err186);
-                                }
-                                errors++;
-                              }
-                            }
-                            if (data73.key !== undefined) {
-                              const data74 = data73.key;
-                              if (typeof data74 === 'string') {
-                                if (data74.length > 317) {
-                                  const err187 = {
-                                    instancePath:
-                                      instancePath +
-                                      '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
-                                      i11 +
-                                      '/key',
-                                    schemaPath:
-                                      '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                    keyword: 'maxLength',
-                                    params: { limit: 317 },
-                                    message: 'must NOT have more than 317 characters',
-                                  };
-                                  if (vErrors === null) {
-                                    vErrors = [err187];
-                                  } else {
-                                    vErrors.push(err187);
-                                  }
-                                  errors++;
-                                }
-                              } else {
-                                const err188 = {
-                                  instancePath:
-                                    instancePath +
-                                    '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
-                                    i11 +
-                                    '/key',
-                                  schemaPath:
-                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
-                                  keyword: 'type',
-                                  params: { type: 'string' },
-                                  message: 'must be string',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err188];
-                                } else {
-                                  vErrors.push(err188);
-                                }
-                                errors++;
-                              }
-                            }
-                            if (data73.operator !== undefined) {
-                              const data75 = data73.operator;
-                              if (typeof data75 !== 'string') {
                                 const err189 = {
                                   instancePath:
                                     instancePath +
-                                    '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                    '/spec/mirroring/namespaceSelector/matchExpressions/' +
                                     i11 +
-                                    '/operator',
+                                    '/values/' +
+                                    i12,
                                   schemaPath:
-                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
+                                    '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
                                   keyword: 'type',
                                   params: { type: 'string' },
                                   message: 'must be string',
@@ -46969,19 +46993,394 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 }
                                 errors++;
                               }
-                              if (
-                                !(
-                                  data75 === 'In' ||
-                                  data75 === 'NotIn' ||
-                                  data75 === 'Exists' ||
-                                  data75 === 'DoesNotExist'
-                                )
-                              ) {
-                                const err190 = {
+                            }
+                          } else {
+                            const err190 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11 + '/values',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
+                              keyword: 'type',
+                              params: { type: 'array' },
+                              message: 'must be array',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err190];
+                            } else {
+                              vErrors.push(err190);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err191 = {
+                          instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11,
+                          schemaPath:
+                            '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err191];
+                        } else {
+                          vErrors.push(err191);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err192 = {
+                      instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err192];
+                    } else {
+                      vErrors.push(err192);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err193 = {
+                  instancePath: instancePath + '/spec/mirroring/namespaceSelector',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err193];
+                } else {
+                  vErrors.push(err193);
+                }
+                errors++;
+              }
+            }
+            if (data64.nodeMirror !== undefined) {
+              const data77 = data64.nodeMirror;
+              if (data77 && typeof data77 == 'object' && !Array.isArray(data77)) {
+                if (data77.nodeSelector === undefined) {
+                  const err194 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'nodeSelector' },
+                    message: "must have required property '" + 'nodeSelector' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err194];
+                  } else {
+                    vErrors.push(err194);
+                  }
+                  errors++;
+                }
+                if (data77.interface === undefined) {
+                  const err195 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'interface' },
+                    message: "must have required property '" + 'interface' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err195];
+                  } else {
+                    vErrors.push(err195);
+                  }
+                  errors++;
+                }
+                if (data77.direction === undefined) {
+                  const err196 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'direction' },
+                    message: "must have required property '" + 'direction' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err196];
+                  } else {
+                    vErrors.push(err196);
+                  }
+                  errors++;
+                }
+                for (const key16 in data77) {
+                  if (!(key16 === 'nodeSelector' || key16 === 'interface' || key16 === 'direction')) {
+                    const err197 = {
+                      instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                      schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key16 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err197];
+                    } else {
+                      vErrors.push(err197);
+                    }
+                    errors++;
+                  }
+                }
+                if (data77.nodeSelector !== undefined) {
+                  const data78 = data77.nodeSelector;
+                  if (data78 && typeof data78 == 'object' && !Array.isArray(data78)) {
+                    for (const key17 in data78) {
+                      if (!(key17 === 'matchLabels' || key17 === 'matchExpressions')) {
+                        const err198 = {
+                          instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key17 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err198];
+                        } else {
+                          vErrors.push(err198);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data78.matchLabels !== undefined) {
+                      const data79 = data78.matchLabels;
+                      if (data79 && typeof data79 == 'object' && !Array.isArray(data79)) {
+                        if (Object.keys(data79).length > 32) {
+                          const err199 = {
+                            instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err199];
+                          } else {
+                            vErrors.push(err199);
+                          }
+                          errors++;
+                        }
+                        for (const key18 in data79) {
+                          const data80 = data79[key18];
+                          if (typeof data80 === 'string') {
+                            if (data80.length > 63) {
+                              const err200 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
+                                  key18.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err200];
+                              } else {
+                                vErrors.push(err200);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err201 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
+                                key18.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err201];
+                            } else {
+                              vErrors.push(err201);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err202 = {
+                          instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err202];
+                        } else {
+                          vErrors.push(err202);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data78.matchExpressions !== undefined) {
+                      const data81 = data78.matchExpressions;
+                      if (Array.isArray(data81)) {
+                        if (data81.length > 16) {
+                          const err203 = {
+                            instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err203];
+                          } else {
+                            vErrors.push(err203);
+                          }
+                          errors++;
+                        }
+                        const len12 = data81.length;
+                        for (let i13 = 0; i13 < len12; i13++) {
+                          const data82 = data81[i13];
+                          if (data82 && typeof data82 == 'object' && !Array.isArray(data82)) {
+                            if (data82.key === undefined) {
+                              const err204 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i13,
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err204];
+                              } else {
+                                vErrors.push(err204);
+                              }
+                              errors++;
+                            }
+                            if (data82.operator === undefined) {
+                              const err205 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i13,
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err205];
+                              } else {
+                                vErrors.push(err205);
+                              }
+                              errors++;
+                            }
+                            for (const key19 in data82) {
+                              if (!(key19 === 'key' || key19 === 'operator' || key19 === 'values')) {
+                                const err206 = {
+                                  instancePath:
+                                    instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i13,
+                                  schemaPath:
+                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key19 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err206];
+                                } else {
+                                  vErrors.push(err206);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data82.key !== undefined) {
+                              const data83 = data82.key;
+                              if (typeof data83 === 'string') {
+                                if (data83.length > 317) {
+                                  const err207 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                      i13 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err207];
+                                  } else {
+                                    vErrors.push(err207);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err208 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
-                                    i11 +
+                                    i13 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err208];
+                                } else {
+                                  vErrors.push(err208);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data82.operator !== undefined) {
+                              const data84 = data82.operator;
+                              if (typeof data84 !== 'string') {
+                                const err209 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                    i13 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err209];
+                                } else {
+                                  vErrors.push(err209);
+                                }
+                                errors++;
+                              }
+                              if (
+                                !(
+                                  data84 === 'In' ||
+                                  data84 === 'NotIn' ||
+                                  data84 === 'Exists' ||
+                                  data84 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err210 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                    i13 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/operator/enum',
@@ -46994,22 +47393,22 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err190];
+                                  vErrors = [err210];
                                 } else {
-                                  vErrors.push(err190);
+                                  vErrors.push(err210);
                                 }
                                 errors++;
                               }
                             }
-                            if (data73.values !== undefined) {
-                              const data76 = data73.values;
-                              if (Array.isArray(data76)) {
-                                if (data76.length > 32) {
-                                  const err191 = {
+                            if (data82.values !== undefined) {
+                              const data85 = data82.values;
+                              if (Array.isArray(data85)) {
+                                if (data85.length > 32) {
+                                  const err211 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
-                                      i11 +
+                                      i13 +
                                       '/values',
                                     schemaPath:
                                       '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/values/maxItems',
@@ -47018,24 +47417,24 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err191];
+                                    vErrors = [err211];
                                   } else {
-                                    vErrors.push(err191);
+                                    vErrors.push(err211);
                                   }
                                   errors++;
                                 }
-                                const len11 = data76.length;
-                                for (let i12 = 0; i12 < len11; i12++) {
-                                  const data77 = data76[i12];
-                                  if (typeof data77 === 'string') {
-                                    if (data77.length > 63) {
-                                      const err192 = {
+                                const len13 = data85.length;
+                                for (let i14 = 0; i14 < len13; i14++) {
+                                  const data86 = data85[i14];
+                                  if (typeof data86 === 'string') {
+                                    if (data86.length > 63) {
+                                      const err212 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
-                                          i11 +
+                                          i13 +
                                           '/values/' +
-                                          i12,
+                                          i14,
                                         schemaPath:
                                           '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
                                         keyword: 'maxLength',
@@ -47043,20 +47442,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err192];
+                                        vErrors = [err212];
                                       } else {
-                                        vErrors.push(err192);
+                                        vErrors.push(err212);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err193 = {
+                                    const err213 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
-                                        i11 +
+                                        i13 +
                                         '/values/' +
-                                        i12,
+                                        i14,
                                       schemaPath:
                                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/type',
                                       keyword: 'type',
@@ -47064,19 +47463,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err193];
+                                      vErrors = [err213];
                                     } else {
-                                      vErrors.push(err193);
+                                      vErrors.push(err213);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err194 = {
+                                const err214 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
-                                    i11 +
+                                    i13 +
                                     '/values',
                                   schemaPath:
                                     '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/values/type',
@@ -47085,17 +47484,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err194];
+                                  vErrors = [err214];
                                 } else {
-                                  vErrors.push(err194);
+                                  vErrors.push(err214);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err195 = {
+                            const err215 = {
                               instancePath:
-                                instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
+                                instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i13,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/type',
                               keyword: 'type',
@@ -47103,15 +47502,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err195];
+                              vErrors = [err215];
                             } else {
-                              vErrors.push(err195);
+                              vErrors.push(err215);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err196 = {
+                        const err216 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/type',
@@ -47120,15 +47519,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err196];
+                          vErrors = [err216];
                         } else {
-                          vErrors.push(err196);
+                          vErrors.push(err216);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err197 = {
+                    const err217 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/type',
@@ -47137,18 +47536,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err197];
+                      vErrors = [err217];
                     } else {
-                      vErrors.push(err197);
+                      vErrors.push(err217);
                     }
                     errors++;
                   }
                 }
-                if (data68.interface !== undefined) {
-                  const data78 = data68.interface;
-                  if (typeof data78 === 'string') {
-                    if (data78.length > 32) {
-                      const err198 = {
+                if (data77.interface !== undefined) {
+                  const data87 = data77.interface;
+                  if (typeof data87 === 'string') {
+                    if (data87.length > 32) {
+                      const err218 = {
                         instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
@@ -47157,14 +47556,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err198];
+                        vErrors = [err218];
                       } else {
-                        vErrors.push(err198);
+                        vErrors.push(err218);
                       }
                       errors++;
                     }
                   } else {
-                    const err199 = {
+                    const err219 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
@@ -47173,17 +47572,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err199];
+                      vErrors = [err219];
                     } else {
-                      vErrors.push(err199);
+                      vErrors.push(err219);
                     }
                     errors++;
                   }
                 }
-                if (data68.direction !== undefined) {
-                  const data79 = data68.direction;
-                  if (typeof data79 !== 'string') {
-                    const err200 = {
+                if (data77.direction !== undefined) {
+                  const data88 = data77.direction;
+                  if (typeof data88 !== 'string') {
+                    const err220 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/type',
@@ -47192,14 +47591,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err200];
+                      vErrors = [err220];
                     } else {
-                      vErrors.push(err200);
+                      vErrors.push(err220);
                     }
                     errors++;
                   }
-                  if (!(data79 === 'Ingress' || data79 === 'Egress' || data79 === 'Both')) {
-                    const err201 = {
+                  if (!(data88 === 'Ingress' || data88 === 'Egress' || data88 === 'Both')) {
+                    const err221 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/enum',
@@ -47211,15 +47610,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err201];
+                      vErrors = [err221];
                     } else {
-                      vErrors.push(err201);
+                      vErrors.push(err221);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err202 = {
+                const err222 = {
                   instancePath: instancePath + '/spec/mirroring/nodeMirror',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/type',
                   keyword: 'type',
@@ -47227,17 +47626,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err202];
+                  vErrors = [err222];
                 } else {
-                  vErrors.push(err202);
+                  vErrors.push(err222);
                 }
                 errors++;
               }
             }
-            if (data55.sessionsPerNamespace !== undefined) {
-              const data80 = data55.sessionsPerNamespace;
-              if (!(typeof data80 == 'number' && !(data80 % 1) && !isNaN(data80) && isFinite(data80))) {
-                const err203 = {
+            if (data64.sessionsPerNamespace !== undefined) {
+              const data89 = data64.sessionsPerNamespace;
+              if (!(typeof data89 == 'number' && !(data89 % 1) && !isNaN(data89) && isFinite(data89))) {
+                const err223 = {
                   instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
                   keyword: 'type',
@@ -47245,15 +47644,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err203];
+                  vErrors = [err223];
                 } else {
-                  vErrors.push(err203);
+                  vErrors.push(err223);
                 }
                 errors++;
               }
-              if (typeof data80 == 'number' && isFinite(data80)) {
-                if (data80 > 1000 || isNaN(data80)) {
-                  const err204 = {
+              if (typeof data89 == 'number' && isFinite(data89)) {
+                if (data89 > 1000 || isNaN(data89)) {
+                  const err224 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
                     keyword: 'maximum',
@@ -47261,14 +47660,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err204];
+                    vErrors = [err224];
                   } else {
-                    vErrors.push(err204);
+                    vErrors.push(err224);
                   }
                   errors++;
                 }
-                if (data80 < 0 || isNaN(data80)) {
-                  const err205 = {
+                if (data89 < 0 || isNaN(data89)) {
+                  const err225 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
                     keyword: 'minimum',
@@ -47276,16 +47675,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 0',
                   };
                   if (vErrors === null) {
-                    vErrors = [err205];
+                    vErrors = [err225];
                   } else {
-                    vErrors.push(err205);
+                    vErrors.push(err225);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err206 = {
+            const err226 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -47293,38 +47692,38 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err206];
+              vErrors = [err226];
             } else {
-              vErrors.push(err206);
+              vErrors.push(err226);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data81 = data3.database;
-          if (data81 && typeof data81 == 'object' && !Array.isArray(data81)) {
-            for (const key17 in data81) {
-              if (!(key17 === 'northbound' || key17 === 'southbound' || key17 === 'tlsSecret')) {
-                const err207 = {
+          const data90 = data3.database;
+          if (data90 && typeof data90 == 'object' && !Array.isArray(data90)) {
+            for (const key20 in data90) {
+              if (!(key20 === 'northbound' || key20 === 'southbound' || key20 === 'tlsSecret')) {
+                const err227 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key17 },
+                  params: { additionalProperty: key20 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err207];
+                  vErrors = [err227];
                 } else {
-                  vErrors.push(err207);
+                  vErrors.push(err227);
                 }
                 errors++;
               }
             }
-            if (data81.northbound !== undefined) {
-              const data82 = data81.northbound;
-              if (Array.isArray(data82)) {
-                if (data82.length > 5) {
-                  const err208 = {
+            if (data90.northbound !== undefined) {
+              const data91 = data90.northbound;
+              if (Array.isArray(data91)) {
+                if (data91.length > 5) {
+                  const err228 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -47332,14 +47731,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err208];
+                    vErrors = [err228];
                   } else {
-                    vErrors.push(err208);
+                    vErrors.push(err228);
                   }
                   errors++;
                 }
-                if (data82.length < 1) {
-                  const err209 = {
+                if (data91.length < 1) {
+                  const err229 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -47347,49 +47746,49 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err209];
+                    vErrors = [err229];
                   } else {
-                    vErrors.push(err209);
+                    vErrors.push(err229);
                   }
                   errors++;
                 }
-                const len12 = data82.length;
-                for (let i13 = 0; i13 < len12; i13++) {
-                  const data83 = data82[i13];
-                  if (typeof data83 === 'string') {
-                    if (data83.length > 253) {
-                      const err210 = {
-                        instancePath: instancePath + '/spec/database/northbound/' + i13,
+                const len14 = data91.length;
+                for (let i15 = 0; i15 < len14; i15++) {
+                  const data92 = data91[i15];
+                  if (typeof data92 === 'string') {
+                    if (data92.length > 253) {
+                      const err230 = {
+                        instancePath: instancePath + '/spec/database/northbound/' + i15,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 253 },
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err210];
+                        vErrors = [err230];
                       } else {
-                        vErrors.push(err210);
+                        vErrors.push(err230);
                       }
                       errors++;
                     }
                   } else {
-                    const err211 = {
-                      instancePath: instancePath + '/spec/database/northbound/' + i13,
+                    const err231 = {
+                      instancePath: instancePath + '/spec/database/northbound/' + i15,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err211];
+                      vErrors = [err231];
                     } else {
-                      vErrors.push(err211);
+                      vErrors.push(err231);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err212 = {
+                const err232 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -47397,18 +47796,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err212];
+                  vErrors = [err232];
                 } else {
-                  vErrors.push(err212);
+                  vErrors.push(err232);
                 }
                 errors++;
               }
             }
-            if (data81.southbound !== undefined) {
-              const data84 = data81.southbound;
-              if (Array.isArray(data84)) {
-                if (data84.length > 5) {
-                  const err213 = {
+            if (data90.southbound !== undefined) {
+              const data93 = data90.southbound;
+              if (Array.isArray(data93)) {
+                if (data93.length > 5) {
+                  const err233 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -47416,14 +47815,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err213];
+                    vErrors = [err233];
                   } else {
-                    vErrors.push(err213);
+                    vErrors.push(err233);
                   }
                   errors++;
                 }
-                if (data84.length < 1) {
-                  const err214 = {
+                if (data93.length < 1) {
+                  const err234 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -47431,49 +47830,49 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err214];
+                    vErrors = [err234];
                   } else {
-                    vErrors.push(err214);
+                    vErrors.push(err234);
                   }
                   errors++;
                 }
-                const len13 = data84.length;
-                for (let i14 = 0; i14 < len13; i14++) {
-                  const data85 = data84[i14];
-                  if (typeof data85 === 'string') {
-                    if (data85.length > 253) {
-                      const err215 = {
-                        instancePath: instancePath + '/spec/database/southbound/' + i14,
+                const len15 = data93.length;
+                for (let i16 = 0; i16 < len15; i16++) {
+                  const data94 = data93[i16];
+                  if (typeof data94 === 'string') {
+                    if (data94.length > 253) {
+                      const err235 = {
+                        instancePath: instancePath + '/spec/database/southbound/' + i16,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 253 },
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err215];
+                        vErrors = [err235];
                       } else {
-                        vErrors.push(err215);
+                        vErrors.push(err235);
                       }
                       errors++;
                     }
                   } else {
-                    const err216 = {
-                      instancePath: instancePath + '/spec/database/southbound/' + i14,
+                    const err236 = {
+                      instancePath: instancePath + '/spec/database/southbound/' + i16,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err216];
+                      vErrors = [err236];
                     } else {
-                      vErrors.push(err216);
+                      vErrors.push(err236);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err217 = {
+                const err237 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
@@ -47481,18 +47880,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err217];
+                  vErrors = [err237];
                 } else {
-                  vErrors.push(err217);
+                  vErrors.push(err237);
                 }
                 errors++;
               }
             }
-            if (data81.tlsSecret !== undefined) {
-              const data86 = data81.tlsSecret;
-              if (typeof data86 === 'string') {
-                if (data86.length > 253) {
-                  const err218 = {
+            if (data90.tlsSecret !== undefined) {
+              const data95 = data90.tlsSecret;
+              if (typeof data95 === 'string') {
+                if (data95.length > 253) {
+                  const err238 = {
                     instancePath: instancePath + '/spec/database/tlsSecret',
                     schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
                     keyword: 'maxLength',
@@ -47500,14 +47899,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 253 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err218];
+                    vErrors = [err238];
                   } else {
-                    vErrors.push(err218);
+                    vErrors.push(err238);
                   }
                   errors++;
                 }
               } else {
-                const err219 = {
+                const err239 = {
                   instancePath: instancePath + '/spec/database/tlsSecret',
                   schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
                   keyword: 'type',
@@ -47515,15 +47914,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err219];
+                  vErrors = [err239];
                 } else {
-                  vErrors.push(err219);
+                  vErrors.push(err239);
                 }
                 errors++;
               }
             }
           } else {
-            const err220 = {
+            const err240 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -47531,15 +47930,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err220];
+              vErrors = [err240];
             } else {
-              vErrors.push(err220);
+              vErrors.push(err240);
             }
             errors++;
           }
         }
       } else {
-        const err221 = {
+        const err241 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -47547,17 +47946,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err221];
+          vErrors = [err241];
         } else {
-          vErrors.push(err221);
+          vErrors.push(err241);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data87 = data.status;
-      if (!(data87 && typeof data87 == 'object' && !Array.isArray(data87))) {
-        const err222 = {
+      const data96 = data.status;
+      if (!(data96 && typeof data96 == 'object' && !Array.isArray(data96))) {
+        const err242 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -47565,15 +47964,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err222];
+          vErrors = [err242];
         } else {
-          vErrors.push(err222);
+          vErrors.push(err242);
         }
         errors++;
       }
     }
   } else {
-    const err223 = {
+    const err243 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -47581,9 +47980,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err223];
+      vErrors = [err243];
     } else {
-      vErrors.push(err223);
+      vErrors.push(err243);
     }
     errors++;
   }

@@ -3,6 +3,7 @@
 import type { HybridOverlayOmission, NetworkConfig } from '../../api/index.ts';
 import { hybridState } from '../../model/hybrid/hybrid-overlay.ts';
 import { isForeign } from '../../model/own-nodes.ts';
+import { reportedRoleMismatch } from '../../model/role.ts';
 import { disconnection } from '../../preview/hybrid.ts';
 import { readyFault, splitId } from '../causes.ts';
 import type { FeatureView } from '../feature-view.ts';
@@ -55,11 +56,13 @@ export const hybridView: FeatureView<
   },
 };
 
-/** Why the hybrid overlay of a NetworkConfig is refused. Nothing else makes one of these conditions False. */
+/** Why the hybrid overlay of a NetworkConfig is refused. Apart from a wrong role, nothing else makes one of these conditions False. */
 const hybridRefusalOf = (config: Pick<NetworkConfig, 'status'>): string | undefined =>
-  config.status?.conditions?.find(
-    ({ type, status }) => ['Accepted', 'ResolvedRefs', 'Programmed'].includes(type) && status === 'False',
-  )?.message;
+  reportedRoleMismatch(config)
+    ? undefined
+    : config.status?.conditions?.find(
+        ({ type, status }) => ['Accepted', 'ResolvedRefs', 'Programmed'].includes(type) && status === 'False',
+      )?.message;
 
 /** `undefined` without one. */
 export function hybridOf(config: NetworkConfig | undefined): HybridStatus | undefined {

@@ -12,7 +12,7 @@ import { type PodNetwork, podNetwork } from '../../preview/pod-network.ts';
 import { reachedText } from '../../preview/reached-ranges.ts';
 import { closedBySubnet, isSubnetDefault } from '../../preview/words.ts';
 import type { World } from '../../store/store.ts';
-import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
+import { additionalIpsOfPod, attachmentsFor } from '../../topology/attachments/attachments.ts';
 import { claimOfPods } from '../../topology/subnets/claimed-namespaces.ts';
 import { candidates, whyUnserved } from '../../topology/subnets/subnet-selection.ts';
 import { conditionOf, idsOf, splitId } from '../causes.ts';
@@ -36,7 +36,8 @@ export const podsView: FeatureView<object, { readonly network?: PodNetwork; read
     Pod(world, key) {
       const pod = world.get('Pod', key);
       if (!pod || pod.hostNetwork) return [];
-      if (world.derive(isForeign, pod.node)) return [`Node/${pod.node}`];
+      if (world.derive(isForeign, pod.node))
+        return hasFeature(world, 'mainInterface') || attachmentsFor(world, pod).length > 0 ? [`Node/${pod.node}`] : [];
       if (!hasFeature(world, 'mainInterface')) return dependenciesBeside(world, pod);
       return [
         ...idsOf('IP', world.list(ipsByTarget, targetKey('Pod', pod.meta.namespace, pod.meta.name))),

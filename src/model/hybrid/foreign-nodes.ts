@@ -1,6 +1,13 @@
 /** Which nodes run no OVN. */
-import { foreignLabel, osLabel } from '../../api/index.ts';
+import { foreignLabel, type LabelSelector, osLabel } from '../../api/index.ts';
+import { selects } from '../kubernetes/selector.ts';
 
-/** Whether a node with these labels is foreign: it has another operating system than Linux, or another network plugin serves it. */
-export const hasForeignLabels = (labels: Readonly<Record<string, string>> = {}): boolean =>
-  (labels[osLabel] ?? 'linux') !== 'linux' || labels[foreignLabel] !== undefined;
+/**
+ * Whether a node with these labels is foreign: it has another operating system than Linux, or only another network plugin serves it.
+ * @param ownNodes the nodes to which the installation is confined
+ */
+export const hasForeignLabels = (
+  labels: Readonly<Record<string, string>> = {},
+  ownNodes: LabelSelector = {},
+): boolean =>
+  (labels[osLabel] ?? 'linux') !== 'linux' || labels[foreignLabel] !== undefined || !selects(ownNodes, labels);

@@ -4,8 +4,8 @@
  */
 import type { BGPRouter, NodeNetworkBGP, NodeNetworkBGPSession } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { hasForeignLabels } from '../../model/hybrid/foreign-nodes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import { precedes } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Family, familyOf } from '../../net/address.ts';
@@ -45,7 +45,7 @@ export const isSelected: Derivation<Inputs, boolean, [peer: string, node: string
     return (
       peer !== undefined &&
       labels !== undefined &&
-      !hasForeignLabels(labels) &&
+      !world.derive(isForeign, node) &&
       selects(peer.spec.nodeSelector ?? {}, labels)
     );
   },

@@ -1,6 +1,7 @@
 /** The nodes that carry the links to another cluster. They keep their place, because the other cluster must hear of each new one. */
 import type { Inputs } from '../../model/facts.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { familyOf } from '../../net/address.ts';
@@ -45,7 +46,7 @@ const candidate: Derivation<Inputs, BorderNode | string> = {
 
 function selectedNodes(world: World<Inputs>, cluster: string): readonly string[] {
   const selector = world.derive(remote, cluster)?.spec.placement.nodeSelector ?? {};
-  return world.all('Node').filter((name) => selects(selector, world.get('Node', name)!.labels));
+  return world.derive(ownNodes, '').filter((name) => selects(selector, world.get('Node', name)!.labels));
 }
 
 /** The border nodes for a RemoteCluster: preferred nodes, then the present ones, then others by a hash. Fitness goes before all that. */

@@ -3,6 +3,7 @@
 import { apiVersion } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { bandwidthKeys, rateOf } from '../../model/kubernetes/bandwidth.ts';
+import { isForeign, placementAdvice } from '../../model/own-nodes.ts';
 import { podSetKey, subjectOf } from '../../model/policies/pod-sets.ts';
 import { hasFeature } from '../../model/role.ts';
 import { refusalOf } from '../../model/role-refusals.ts';
@@ -10,7 +11,7 @@ import { servesService } from '../../model/served-services.ts';
 import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { vpcsOfNamespace } from '../addressing/shares.ts';
-import { missedAttachments } from '../attachments/attachments.ts';
+import { attachmentsFor, missedAttachments } from '../attachments/attachments.ts';
 import { hasStrictEntryPoints } from '../join-network/enforcement.ts';
 import { configOf, isAttachedToNodes } from '../join-network/join-network.ts';
 import { governingPolicies } from '../qos/qos.ts';
@@ -190,7 +191,12 @@ export function bandwidthNotices(world: World<Inputs>, key: string): readonly No
 /** Warns of a pod that the container runtime started without calling Subnetes. Pods that are older than a NetworkAttachment lack its interface as expected. */
 export function interfaceNotices(world: World<Inputs>, key: string): readonly Notice[] {
   const pod = hasFeature(world, 'dropIn') ? world.get('Pod', key) : undefined;
-  if (!pod || pod.meta.deleting) return [];
+  if (!pod || pod.meta.deleting || pod.hostNetwork || pod.terminal) return [];
+  if (world.derive(isForeign, pod.node))
+    return attachmentsFor(world, pod).map(({ meta, spec }) => ({
+      reason: 'InterfaceMissing',
+      message: `The pod has no working ${spec.interface} of NetworkAttachment ${meta.name}, because Subnetes does not run on node ${pod.node}. ${placementAdvice(world)}`,
+    }));
   return missedAttachments(world, pod)
     .filter(({ meta, editedAt = meta.created }) => editedAt <= pod.meta.created)
     .map(({ meta, spec }) => ({

@@ -13,9 +13,9 @@ import { distribution } from './distribution.ts';
 import { installFlannel } from './flannel.ts';
 import { runSubnetes } from './subnetes.ts';
 
-export const bareNodes = async (): Promise<Cluster> =>
+export const bareNodes = async (nodes = 2): Promise<Cluster> =>
   Cluster.bare({
-    nodes: 2,
+    nodes,
     kubelets: true,
     tls: true,
     external: true,

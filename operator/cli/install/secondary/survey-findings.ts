@@ -16,6 +16,8 @@ import type { NodeSurvey, SurveyTask } from './survey-script.ts';
 /** A node with its answer. */
 export interface SurveyedNode extends NodeSurvey {
   readonly node: NodeObject;
+  /** Whether the present installation leaves the node out. */
+  readonly isNew?: boolean;
 }
 
 const k3s = '/var/lib/rancher/k3s';
@@ -67,7 +69,10 @@ export function judgeSurveys(
   const settings = merged(detectedFolders(surveys), given);
   const byMessage = new Map<string, { readonly finding: Finding; readonly nodes: NodeObject[] }>();
   for (const survey of surveys)
-    for (const finding of [...conflicts(survey, settings, isInstalled), ...folderFindings(survey, settings)]) {
+    for (const finding of [
+      ...conflicts(survey, settings, isInstalled && !survey.isNew),
+      ...folderFindings(survey, settings),
+    ]) {
       const group = byMessage.get(finding.message) ?? { finding, nodes: [] };
       group.nodes.push(survey.node);
       byMessage.set(finding.message, group);
@@ -88,7 +93,7 @@ function detectedFolders(surveys: readonly NodeSurvey[]): InstallSettings {
 }
 
 function* conflicts(
-  { takenPorts, hasOpenVSwitch }: NodeSurvey,
+  { takenPorts, hasOpenVSwitch, lacksModule }: NodeSurvey,
   { ovn }: InstallSettings,
   isInstalled: boolean,
 ): Generator<Finding> {
@@ -96,6 +101,11 @@ function* conflicts(
     yield error(
       'datapath',
       'Open vSwitch is in use, and the bundled one would delete its bridges: if nothing needs it, disable it and reboot the node',
+    );
+  if (lacksModule && isBundled(ovn))
+    yield error(
+      'datapath',
+      'the kernel lacks the module openvswitch: install it (on Ubuntu: linux-modules-extra), or choose other nodes with --nodes',
     );
   for (const port of takenPorts) {
     const tunnel = Object.entries(tunnelPorts).find(([, number]) => port === `UDP ${number}`)?.[0];

@@ -19,6 +19,8 @@ export interface SurveyTask {
 export interface NodeSurvey {
   readonly takenPorts: readonly string[];
   readonly hasOpenVSwitch: boolean;
+  /** Whether the kernel certainly can't load the module openvswitch. */
+  readonly lacksModule: boolean;
   /** The CNI configuration that the container runtime uses. */
   readonly network?: CniNetwork | undefined;
 }
@@ -111,10 +113,21 @@ function isTaken(port: string): boolean {
     );
 }
 
+/** Some distributions keep their modules elsewhere, so a missing list proves nothing about a kernel that can load modules. */
+function lacksModule(): boolean {
+  const folder = `/lib/modules/${textOf('/proc/sys/kernel/osrelease').trim()}`;
+  const listed = textOf(`${folder}/modules.dep`) + textOf(`${folder}/modules.builtin`);
+  if (listed.includes('/openvswitch.ko') || existsSync(onNode('/sys/module/openvswitch'))) return false;
+  const symbols = textOf('/proc/kallsyms');
+  if (symbols.includes(' ovs_vport_')) return false;
+  return listed !== '' || (symbols !== '' && !existsSync(onNode('/proc/modules')));
+}
+
 const survey: NodeSurvey = {
   takenPorts: task.ports.filter(isTaken),
   hasOpenVSwitch:
     existsSync('/sys/class/net/ovs-system') || commandLines.some((line) => /^(\S*\/)?ovs-vswitchd /.test(line)),
+  lacksModule: lacksModule(),
   network: readNetwork(),
 };
 writeFileSync(task.report, JSON.stringify(survey));

@@ -1,13 +1,14 @@
 /** Runs a short-lived pod on each node, which looks for taken ports, another Open vSwitch, and the folders of the other network plugin. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { systemNamespace } from '../../../../src/api/index.ts';
+import { kinds, type NodeNetwork, systemNamespace } from '../../../../src/api/index.ts';
 import { daemonSets, namespaces, v1Type } from '../../../../src/kube/built-in.ts';
+import { selects } from '../../../../src/model/kubernetes/selector.ts';
 import type { Manifest } from '../../../install/manifest.ts';
 import { installation } from '../../../install/objects.ts';
 import { ovnPrograms } from '../../../install/ovn.ts';
 import { pathsOf } from '../../../install/programs.ts';
-import { defaultImage, type InstallSettings } from '../../../install/settings.ts';
+import { defaultImage, type InstallSettings, nodeSelectorOf } from '../../../install/settings.ts';
 import type { Api } from '../../cluster/api.ts';
 import type { ClusterFacts, NodeObject } from '../../cluster/cluster-facts.ts';
 import { isOwn, isReady } from '../../cluster/node-states.ts';
@@ -35,7 +36,7 @@ interface Intent {
 }
 
 /**
- * Checks the nodes; an upgrade does so only if it needs new ports or folders. The pods run in the namespace of the installation, which has the
+ * Checks the nodes; an upgrade does so only if it needs new nodes, ports or folders. The pods run in the namespace of the installation, which has the
  * Secrets for the image. If this function has created that namespace and a check stops the installation, it deletes the namespace again.
  */
 export async function surveyNodes(
@@ -51,8 +52,17 @@ export async function surveyNodes(
   const installed = running.some(Boolean) ? recorded : undefined;
   const nodes = facts.nodes.filter((node) => isOwn(node) && isReady(node));
   const stored = { networkConfig: facts.networkConfig ?? {} } as InstallSettings;
+  const earlier = nodeSelectorOf(recorded) ?? {};
+  // A node that has lost its labels keeps our tunnel port and datapath until it reboots.
+  const known = new Set(
+    (await api.listAll<NodeNetwork>(kinds.NodeNetwork)).flatMap(({ metadata, status }) =>
+      status?.chassis ? metadata.name : [],
+    ),
+  );
+  const isInstalledOn = ({ metadata }: NodeObject): boolean =>
+    installed !== undefined && (known.has(metadata.name) || selects(earlier, metadata.labels ?? {}));
   const newPorts = (node: NodeObject): readonly string[] => {
-    const own = installed ? portsOn(node, merged(stored, installed)) : [];
+    const own = isInstalledOn(node) ? portsOn(node, merged(stored, recorded)) : [];
     return portsOn(node, merged(stored, settings)).filter((port) => !own.includes(port));
   };
   const keepsFolders = installed !== undefined && isDeepStrictEqual(pathsOf(installed), pathsOf(settings));
@@ -64,7 +74,11 @@ export async function surveyNodes(
     const surveys: SurveyedNode[] = [];
     for (let start = 0; start < asked.length; start += MAX_PARALLEL_PODS)
       surveys.push(...(await ask(api, asked.slice(start, start + MAX_PARALLEL_PODS), newPorts, settings, patience)));
-    const plan = judgeSurveys(surveys, settings, installed !== undefined);
+    const plan = judgeSurveys(
+      surveys.map((each) => ({ ...each, isNew: !isInstalledOn(each.node) })),
+      settings,
+      installed !== undefined,
+    );
     keepsNamespace ||= force === true || plan.findings.every(({ level }) => level !== 'error');
     return plan;
   } finally {

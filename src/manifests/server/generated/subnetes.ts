@@ -1466,6 +1466,23 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
     type: 'object',
     properties: {
       role: { type: 'string', enum: ['Primary', 'Secondary'] },
+      nodeSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
       encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
       encryption: { type: 'string', enum: ['Enabled', 'Disabled'] },
       hybridOverlay: {

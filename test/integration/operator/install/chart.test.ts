@@ -125,6 +125,17 @@ describe('the Helm chart', function () {
       dpdk: { resources: { requests: { cpu: '4' }, limits: { memory: '1Gi' } } },
     },
     'the role Secondary': { role: 'Secondary', networkConfig, cni: { confDir: "/etc/it's" } },
+    'a trial on some nodes': {
+      role: 'Secondary',
+      nodes: 'example.com/trial=true,ssd',
+      networkConfig,
+      ovn: {
+        databaseNodes: [{ name: 'n1' }],
+        databaseSelector: 'ssd',
+        resources: { northd: { requests: { memory: '1.5G' } } },
+      },
+      agent: { resources: { limits: { memory: '300Mi' } } },
+    },
     'the role in the NetworkConfig': { networkConfig: { ...networkConfig, role: 'Secondary' } },
     'one controller': { controller: { replicas: 1 } },
     'no kinds': { crds: { enabled: false } },

@@ -190,6 +190,23 @@ describe('the check of a node', function () {
     assert.deepEqual([found.settings, problems(found)], [{ cni }, '']);
   });
 
+  it('refuses the bundled OVN only on a kernel that certainly lacks its module', async () => {
+    const lacks = async (files: Record<string, string>) =>
+      /lacks the module openvswitch/.test(
+        problems(
+          await check(
+            { ...usual, 'proc/sys/kernel/osrelease': '6.1\n', 'proc/kallsyms': '0 T other', ...files },
+            { ovn: { databaseSelector: 'a' } },
+          ),
+        ),
+      );
+    assert.equal(await lacks({}), true);
+    assert.equal(await lacks({ 'proc/kallsyms': '0 T ovs_vport_add' }), false);
+    assert.equal(await lacks({ 'proc/modules': '' }), false);
+    assert.equal(await lacks({ 'proc/modules': '', 'lib/modules/6.1/modules.dep': 'net/vxlan.ko:' }), true);
+    assert.equal(await lacks({ 'lib/modules/6.1/modules.dep': 'net/openvswitch.ko.zst:' }), false);
+  });
+
   it('follows containerd if two folders have the plugin', async () => {
     const files = {
       ...usual,

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { installation } from '../../../../operator/install/objects.ts';
 import { bundledOvnRemoval } from '../../../../operator/install/ovn.ts';
 import { removal } from '../../../../operator/install/removal.ts';
+import { podSpecOf } from '../../../../operator/install/secondary-pods.ts';
 import type { InstallSettings } from '../../../../operator/install/settings.ts';
 import type { Placement } from '../../../../operator/ovn/workloads.ts';
 
@@ -83,5 +84,25 @@ describe('every pod template', () => {
   it('of a single controller has no budget that would block a drain', () => {
     const budget = installation([], { controller: { replicas: 1 } }).find(({ kind }) => kind === 'PodDisruptionBudget');
     assert.equal((budget?.spec as { readonly minAvailable: number } | undefined)?.minAvailable, 0);
+  });
+});
+
+describe('every pod template beside another plugin', () => {
+  it('has a class that never preempts, a memory limit, and the selector in each term of its affinity', () => {
+    const ovn = { databaseNodes: [{ name: 'n1' }], databaseSelector: 'ssd' };
+    const settings: InstallSettings = { role: 'Secondary', nodes: 'trial', ovn };
+    for (const objects of [installation([], settings), [...removal(settings), bundledOvnRemoval(ovn, settings)]]) {
+      const priority = objects.find(({ kind }) => kind === 'PriorityClass');
+      assert.equal(priority?.preemptionPolicy, 'Never');
+      const pods = objects.flatMap((each) => podSpecOf(each) ?? []);
+      assert.ok(pods.length >= 3);
+      for (const { priorityClassName, containers, affinity } of pods) {
+        assert.equal(priorityClassName, priority.metadata.name);
+        for (const { name, resources } of containers)
+          assert.ok(resources?.requests?.memory && resources.limits?.memory, name);
+        for (const term of affinity!.nodeAffinity!.requiredDuringSchedulingIgnoredDuringExecution!.nodeSelectorTerms)
+          assert.deepEqual(term.matchExpressions?.at(-1), { key: 'trial', operator: 'Exists' });
+      }
+    }
   });
 });

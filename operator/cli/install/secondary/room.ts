@@ -1,0 +1,119 @@
+/** Finds the nodes that have no room for our pods, which never preempt others beside another network plugin. Pure. */
+import { systemNamespace } from '../../../../src/api/index.ts';
+import type { PodObject } from '../../../../src/kube/objects.ts';
+import { selects } from '../../../../src/model/kubernetes/selector.ts';
+import { getOrCreate } from '../../../../src/store/get-or-create.ts';
+import { installation } from '../../../install/objects.ts';
+import { ovnPrograms } from '../../../install/ovn.ts';
+import { componentLabel } from '../../../install/programs.ts';
+import { numberOf } from '../../../install/requests.ts';
+import { podSpecOf } from '../../../install/secondary-pods.ts';
+import type { InstallSettings } from '../../../install/settings.ts';
+import { conditionOf, type NodeObject } from '../../cluster/cluster-facts.ts';
+import { controllerNodes, isDown, isOwn, mayHoldDatabases, nodeNames } from '../../cluster/node-states.ts';
+import { reached } from '../../cluster/temporary-pods.ts';
+import { error, type Finding } from '../preflight.ts';
+
+type PodSpec = PodObject['spec'];
+
+/** A workload, and the nodes that must have room for one of its pods. */
+interface Program {
+  readonly name: string;
+  readonly pod: PodSpec;
+  readonly nodes: ReadonlySet<string>;
+}
+
+const onDatabaseNodes: readonly string[] = [ovnPrograms.central, ovnPrograms.keeper, ovnPrograms.certificates];
+const pressures = ['MemoryPressure', 'DiskPressure', 'PIDPressure'] as const;
+
+const nameOf = ({ metadata }: NodeObject): string => metadata.name;
+const sum = (amounts: readonly number[]): number => amounts.reduce((total, each) => total + each, 0);
+const programOf = ({ metadata }: PodObject): string | undefined =>
+  metadata.namespace === systemNamespace ? metadata.labels?.[componentLabel] : undefined;
+
+/** An error for each kind of shortage. @param all the pods of the whole cluster */
+export function roomFindings(
+  nodes: readonly NodeObject[],
+  all: readonly PodObject[],
+  settings: InstallSettings,
+): readonly Finding[] {
+  const own = nodes.filter((node) => isOwn(node) && !isDown(node));
+  const pods = all.filter((pod) => pod.spec.nodeName && !reached.ended(pod));
+  const programs = programsOf(own, pods, settings);
+  const staying = new Map<string | undefined, PodSpec[]>();
+  for (const pod of pods)
+    if (!programs.some(({ name }) => name === programOf(pod)))
+      getOrCreate(staying, pod.spec.nodeName, () => []).push(pod.spec);
+  const byShortage = new Map<string, NodeObject[]>();
+  for (const node of own) {
+    const needed = programs.filter((each) => each.nodes.has(nameOf(node)));
+    for (const shortage of shortagesOf(node, needed, staying.get(nameOf(node)) ?? []))
+      getOrCreate(byShortage, shortage, () => []).push(node);
+  }
+  return [...byShortage].map(([shortage, full]) =>
+    error(
+      'room',
+      `no room on ${nodeNames(full, full.length)}: ${shortage}. Subnetes ends no other pod, so make room, or choose other nodes with --nodes`,
+    ),
+  );
+}
+
+/** Until a controller or a database has a node, it may take the agent's room on any node that is allowed to run it. */
+function programsOf(
+  nodes: readonly NodeObject[],
+  pods: readonly PodObject[],
+  settings: InstallSettings,
+): readonly Program[] {
+  const { ovn = {} } = settings;
+  const namesFor = (name: string, { nodeSelector: matchLabels = {} }: PodSpec): readonly string[] => {
+    if (name !== 'controller' && !onDatabaseNodes.includes(name))
+      return nodes.filter(({ metadata }) => selects({ matchLabels }, metadata.labels ?? {})).map(nameOf);
+    const present = pods.flatMap((pod) => (programOf(pod) === name && pod.spec.nodeName) || []);
+    if (present.length > 0) return present;
+    if (name === 'controller') return controllerNodes(nodes, settings).map(nameOf);
+    if (name !== ovnPrograms.keeper && ovn.databaseNodes?.length) return ovn.databaseNodes.map((node) => node.name);
+    return nodes.filter((node) => mayHoldDatabases(node, ovn)).map(nameOf);
+  };
+  return installation([], settings).flatMap((manifest) => {
+    const { name } = manifest.metadata;
+    const pod = podSpecOf(manifest);
+    return pod ? { name, pod, nodes: new Set(namesFor(name, pod)) } : [];
+  });
+}
+
+function* shortagesOf(node: NodeObject, needed: readonly Program[], staying: readonly PodSpec[]): Generator<string> {
+  for (const pressure of pressures)
+    if (conditionOf(node, pressure)?.status === 'True') yield `the kubelet reports ${pressure}`;
+  for (const [resource, allocatable] of Object.entries(node.status?.allocatable ?? {})) {
+    const need = sum(needed.map(({ pod }) => requestOf(pod, resource)));
+    const free = thousandths(allocatable) - sum(staying.map((pod) => requestOf(pod, resource)));
+    if (need > 0 && need > free)
+      yield `free room for ${described(resource, need)} is needed by ${needed.map(({ name }) => name).join(', ')}`;
+  }
+}
+
+/** Whole numbers add up without rounding errors. */
+const thousandths = (quantity: string | number = 0): number => Math.round(numberOf(quantity) * 1000);
+
+/** What the scheduler counts for a pod. An init container runs beside the sidecars that are listed before it. */
+function requestOf({ containers, initContainers = [], resources, overhead }: PodSpec, resource: string): number {
+  if (resource === 'pods') return thousandths(1);
+  const amount = (container: PodSpec['containers'][number]): number =>
+    thousandths(container.resources?.requests?.[resource] ?? container.resources?.limits?.[resource]);
+  let sidecars = 0;
+  let atStart = 0;
+  for (const container of initContainers) {
+    atStart = Math.max(atStart, sidecars + amount(container));
+    if (container.restartPolicy === 'Always') sidecars += amount(container);
+  }
+  const ofPod = thousandths(resources?.requests?.[resource]);
+  return Math.max(ofPod, atStart, sidecars + sum(containers.map(amount))) + thousandths(overhead?.[resource]);
+}
+
+function described(resource: string, amount: number): string {
+  if (resource === 'cpu') return `${amount}m of CPU`;
+  if (resource === 'pods') return amount === 1000 ? '1 pod' : `${amount / 1000} pods`;
+  return resource.includes('/')
+    ? `${amount / 1000} of ${resource}`
+    : `${Math.ceil(amount / 1000 / 2 ** 20)}Mi of ${resource}`;
+}

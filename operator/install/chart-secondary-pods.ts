@@ -1,0 +1,93 @@
+/** The Helm chart's form of secondary-pods.ts, and its checks of the value `nodes`. */
+import { apiVersion, defaultName, foreignLabel, systemNamespace } from '../../src/api/group.ts';
+import { selectorAdvice, selectorPattern } from '../ovn/databases/selector.ts';
+import { quantityFactors, quantityNumber } from './chart-resources.ts';
+import { isSecondary } from './chart-role.ts';
+import { componentLabel } from './programs.ts';
+import { memoryLimit, priorityClasses } from './secondary-pods.ts';
+import { nodesAdvice } from './settings.ts';
+
+/** Named templates: the `matchExpressions` of a selector's text, and a container's resources in the role of the values. */
+export const helpers = `{{- define "subnetes.expressions" }}
+{{- $all := list }}
+{{- range splitList "," . }}
+{{- $parts := splitList "=" . }}
+{{- if rest $parts }}
+{{- $all = append $all (dict "key" (first $parts) "operator" "In" "values" (rest $parts)) }}
+{{- else }}
+{{- $all = append $all (dict "key" . "operator" "Exists") }}
+{{- end }}
+{{- end }}
+{{- toYaml $all }}
+{{- end }}
+
+{{- define "subnetes.resources" }}
+{{- $resources := deepCopy (.resources | default dict) }}
+{{- if and ${isSecondary} (not ($resources.limits | default dict).memory) }}
+{{- $request := ($resources.requests | default dict).memory | default "0" }}
+{{- $text := toString $request | trim }}
+{{- $number := ${quantityNumber} $text }}
+{{- $bytes := mulf $number (get (${quantityFactors}) (trimPrefix $number $text)) }}
+{{- $limit := divf (mulf $bytes ${memoryLimit.timesRequest}) ${2 ** 20} | ceil | max ${memoryLimit.leastMiB} }}
+{{- $_ := set $resources "requests" (set ($resources.requests | default dict) "memory" $request) }}
+{{- $_ := set $resources "limits" (set ($resources.limits | default dict) "memory" (printf "%dMi" $limit)) }}
+{{- end }}
+{{- toYaml $resources }}
+{{- end }}
+`;
+
+const ownPriority = `{{- if ${isSecondary} }}\n$1priorityClassName: ${priorityClasses.installation}`;
+
+/** Makes the priority, the resources and the affinity of the pods in a finished template follow the values. */
+export const withSecondaryPods = (template: string): string =>
+  template
+    .replace(/^( +)priorityClassName: .*$/gm, `${ownPriority}\n{{- else }}\n$&\n{{- end }}`)
+    // The Job has no class in the primary role.
+    .replace(/^( +)restartPolicy: Never$/gm, `$&\n${ownPriority}\n{{- end }}`)
+    .replace(
+      /(?<=resources:\n\{\{- )(?:toYaml (\S+)|(.*) \| toYaml)(?= \| nindent)/g,
+      (_, value: string | undefined, expression: string | undefined) =>
+        `include "subnetes.resources" (dict "Values" .Values "resources" (${value ?? expression}))`,
+    )
+    .replace(
+      new RegExp(`^( +)- key: ${foreignLabel}\\n +operator: DoesNotExist$`, 'gm'),
+      (last, indent: string) =>
+        `${last}\n{{- with $.Values.nodes }}\n{{- include "subnetes.expressions" . | nindent ${indent.length} }}\n{{- end }}`,
+    );
+
+/** Refuses a selector that is wrong or lost, or that leaves out a node with an agent. */
+export const rightNodes = `{{- if (.Values.networkConfig | default dict).nodeSelector }}
+{{- fail "${nodesAdvice.notInConfig}" }}
+{{- end }}
+{{- if .Values.nodes }}
+{{- if not ${isSecondary} }}
+{{- fail "${nodesAdvice.needsRole}" }}
+{{- end }}
+{{- if not (regexMatch "${selectorPattern}" .Values.nodes) }}
+{{- fail "nodes: ${selectorAdvice}" }}
+{{- end }}
+{{- if not .Values.networkConfig }}
+{{- fail "the controller learns the value nodes from the NetworkConfig: set networkConfig too" }}
+{{- end }}
+{{- $hasAgent := dict }}
+{{- range (lookup "v1" "Pod" "${systemNamespace}" "").items }}
+{{- if and .spec.nodeName (not .metadata.deletionTimestamp) (eq (dig "labels" "${componentLabel}" "" .metadata) "agent") }}
+{{- $_ := set $hasAgent .spec.nodeName true }}
+{{- end }}
+{{- end }}
+{{- range $node := (lookup "v1" "Node" "" "").items }}
+{{- $labels := $node.metadata.labels | default dict }}
+{{- range splitList "," $.Values.nodes }}
+{{- $key := splitList "=" . | first }}
+{{- $matches := and (hasKey $labels $key) (has . (list $key (printf "%s=%s" $key (get $labels $key)))) }}
+{{- if and (hasKey $hasAgent $node.metadata.name) (not $matches) }}
+{{- fail (printf "${nodesAdvice.leavesOut('node %s')}" $node.metadata.name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- else if .Capabilities.APIVersions.Has "${apiVersion}/NetworkConfig" }}
+{{- if ((lookup "${apiVersion}" "NetworkConfig" "" "${defaultName}").spec).nodeSelector }}
+{{- fail "${nodesAdvice.isLost}" }}
+{{- end }}
+{{- end }}
+`;

@@ -1,0 +1,72 @@
+/**
+ * What differs in every pod beside another network plugin, where the cluster does not depend on Subnetes: the pod preempts no other, its memory
+ * is limited, and it runs only on the selected nodes. chart-secondary-pods.ts does the same for Helm.
+ */
+import type { PodObject } from '../../src/kube/objects.ts';
+import { expressionsOf } from '../ovn/databases/selector.ts';
+import { installationLabels, type Manifest } from './manifest.ts';
+import { numberOf } from './requests.ts';
+import { type InstallSettings, installs } from './settings.ts';
+
+type PodSpec = PodObject['spec'];
+type Container = PodSpec['containers'][number];
+
+/** The uninstallation has its own class, because it must work after `helm uninstall`, and its objects are deleted separately. */
+export const priorityClasses = { installation: 'subnetes', removal: 'subnetes-uninstall' } as const;
+
+/**
+ * The value is the highest below the system's classes, so a waiting agent gets the next free room, and no workload preempts it.
+ * For a pod of a system class, the kubelet would end other pods whatever `preemptionPolicy` says.
+ */
+export const priorityClass = (name: string): Manifest => ({
+  apiVersion: 'scheduling.k8s.io/v1',
+  kind: 'PriorityClass',
+  metadata: { name, labels: installationLabels },
+  value: 1_000_000_000,
+  preemptionPolicy: 'Never',
+  description: 'Pods of Subnetes wait for free room, and never preempt other pods.',
+});
+
+/** The memory limit of a container whose settings have none. 1 GiB fits about 20,000 interfaces. */
+export const memoryLimit = { leastMiB: 1024, timesRequest: 4 } as const;
+
+/** The spec of a workload's pods; `undefined` for other objects. */
+export const podSpecOf = ({ spec }: Manifest): PodSpec | undefined =>
+  (spec as { readonly template?: { readonly spec: PodSpec } } | undefined)?.template?.spec;
+
+/** Adapts a workload to the role of the settings. Other objects stay as they are. */
+export function adaptedToRole(manifest: Manifest, settings: InstallSettings, priorityClassName: string): Manifest {
+  const pod = podSpecOf(manifest);
+  if (pod === undefined || installs(settings, 'criticalPods')) return manifest;
+  const spec = manifest.spec as { readonly template: object };
+  const adapted = {
+    ...pod,
+    priorityClassName,
+    affinity: settings.nodes === undefined ? pod.affinity : confined(pod, settings.nodes),
+    containers: pod.containers.map(withMemoryLimit),
+  };
+  return { ...manifest, spec: { ...spec, template: { ...spec.template, spec: adapted } } };
+}
+
+/** A node needs to meet only one term, so each term gets the selector. */
+function confined({ affinity }: PodSpec, selector: string): object {
+  const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [{}];
+  const nodeSelectorTerms = terms.map((term) => ({
+    ...term,
+    matchExpressions: [...(term.matchExpressions ?? []), ...expressionsOf(selector)],
+  }));
+  return {
+    ...affinity,
+    nodeAffinity: { ...affinity?.nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } },
+  };
+}
+
+function withMemoryLimit(container: Container): Container {
+  const { requests, limits } = container.resources ?? {};
+  if (limits?.memory) return container;
+  // Without a request, Kubernetes would request the whole limit.
+  const memory = requests?.memory || '0';
+  const limit = Math.max(memoryLimit.leastMiB, Math.ceil((numberOf(memory) * memoryLimit.timesRequest) / 2 ** 20));
+  const resources = { requests: { ...requests, memory }, limits: { ...limits, memory: `${limit}Mi` } };
+  return { ...container, resources: { ...container.resources, ...resources } };
+}
