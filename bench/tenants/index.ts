@@ -33,7 +33,7 @@ export async function tenants(): Promise<readonly Finding[]> {
     sizes: { ...sizes, TENANTS: counts.join(', ') },
     versions: await ovsdbVersions(),
   } as const;
-  return [...againstEarlier(few, many), ...growth(few, many), ...atLargest(many), ...onClientNode(few, many)].map(
+  return [...againstEarlier(few, many), ...growth(few, many), ...atLargest(many), ...onClientNode(many)].map(
     (each) => ({
       ...common,
       ...each,
@@ -185,13 +185,13 @@ function atLargest({
   ];
 }
 
-function onClientNode(few: Results, { beside, memory, clientNode }: Results): readonly Figure[] {
+function onClientNode({ beside, memory, waits, clientNode }: Results): readonly Figure[] {
   return [
     {
       what: `Time until a node's first client of platform access has its interface, ${beside}`,
       unit: 's',
       value: clientNode.arrival.seconds,
-      ceiling: { what: few.beside, value: few.clientNode.arrival.seconds },
+      ceiling: { what: 'another pod', value: waits.alone },
       note: `CPU ms: ${told(clientNode.arrival.cpuMs)}.`,
     },
     {

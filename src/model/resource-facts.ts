@@ -58,6 +58,13 @@ function editFacts(status: object | undefined): Pick<ResourceFacts<unknown>, 'ed
   return status && 'editedAt' in status && typeof status.editedAt === 'string' ? { editedAt: status.editedAt } : {};
 }
 
+/** The condition Ready, if it is about the object's present spec. */
+export const currentReady = (
+  metadata: ObjectMeta,
+  conditions: readonly Condition[] | undefined,
+): Condition | undefined =>
+  conditions?.find(({ type, observedGeneration }) => type === 'Ready' && observedGeneration === metadata.generation);
+
 function partFacts(
   metadata: ObjectMeta,
   conditions: readonly Condition[] | undefined,
@@ -65,9 +72,7 @@ function partFacts(
   const name = metadata.labels?.[labels.claim];
   const namespace = metadata.labels?.[labels.claimNamespace];
   if (!name || !namespace) return {};
-  const ready = conditions?.find(
-    ({ type, observedGeneration }) => type === 'Ready' && observedGeneration === metadata.generation,
-  );
+  const ready = currentReady(metadata, conditions);
   return {
     part: { claim: `${namespace}/${name}`, namespace, ready: ready && { status: ready.status, reason: ready.reason } },
   };

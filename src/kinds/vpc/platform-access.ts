@@ -2,8 +2,9 @@
 
 import type { Verdict, VpcPlatformAccessStatus } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { type Finding, firstNames } from '../../model/verdict.ts';
+import { type Finding, firstNames, trueFor } from '../../model/verdict.ts';
 import { formatCidr, overlaps } from '../../net/cidr.ts';
+import { equal } from '../../store/equal.ts';
 import type { World } from '../../store/store.ts';
 import { clientNodesOf, mostClientNodes } from '../../topology/platform-access/clients.ts';
 import {
@@ -14,7 +15,7 @@ import {
 } from '../../topology/platform-access/ranges.ts';
 import { allowedSources } from '../../topology/policies/subnet-isolation.ts';
 import { servicesInEffect } from '../../topology/services/offered-services.ts';
-import { programmed } from '../programmed.ts';
+import { programmed, realised, withTunnelKeys } from '../programmed.ts';
 
 /** Its parts of the report. */
 export interface PlatformReport {
@@ -42,6 +43,15 @@ export function platformReport(world: World<Inputs>, vpc: Inputs['Vpc']): Platfo
     note: noteOf(world, name),
     status: { cidrs: ranges.map(formatCidr) },
   };
+}
+
+/**
+ * `Ready` of the platform link. It waits for ovn-northd after a change of the Vpc or its ranges, but not when clients move: that changes the links
+ * of all tenants at once, while their networks keep working.
+ */
+export function platformReady(world: World<Inputs>, vpc: Inputs['Vpc'], { status }: PlatformReport): Verdict {
+  const isEstablished = vpc.isPlatformReady && equal(vpc.platformCidrs, status?.cidrs);
+  return (isEstablished ? withTunnelKeys : realised)(world, `PlatformLink/${vpc.meta.name}`, trueFor('Ready'));
 }
 
 /** A listed Subnet that does not exist. That is no mistake in a VpcClaim's Vpc, because the controller creates its Subnets later. */

@@ -63,6 +63,17 @@ describe('full recomputations of ovn-northd', function () {
       assert.equal(await recomputations(() => addTenant(name, name)), 1);
     });
 
+  it("leave the tenants' status alone when a client of platform access starts on another node", async () => {
+    const versions = () =>
+      [...bed.list('vpcs'), ...bed.list('vpcclaims')].map(({ metadata }) => metadata.resourceVersion);
+    const routers = () => bed.northbound.replica.table('Logical_Router').size;
+    const [before, earlierRouters] = [versions(), routers()];
+    await bed.ipOf(await bed.createPod('second', { node: 'n2' }));
+    await bed.until('the node has its platform router', () => routers() > earlierRouters);
+    await counted();
+    assert.deepEqual(versions(), before);
+  });
+
   it('are none for policies that follow each other closely, and their pods', async () => {
     const path = '/apis/networking.k8s.io/v1/namespaces/first/networkpolicies';
     const change = async () => {
