@@ -26,6 +26,9 @@ export const guardedPortsKey = 'subnetes-encrypted-ports';
 /** Keys of `Open_vSwitch.external_ids` that make the node a VTEP (ovn-controller(8)). */
 export const evpnKeys = { address: 'ovn-evpn-local-ip', ports: 'ovn-evpn-vxlan-ports' } as const;
 
+/** Keys of `Open_vSwitch.external_ids`, see `monitor-all.ts`. The note repeats a value that the agent has set. */
+export const monitorAllKeys = { setting: 'ovn-monitor-all', note: 'subnetes-monitor-all' } as const;
+
 /** Keys of `Open_vSwitch.external_ids` that the agent owns (ovn-controller(8), "Configuration"; system-id: ovs-vswitchd.conf.db(5)). */
 export const chassisKeys = [
   'system-id',
@@ -36,6 +39,8 @@ export const chassisKeys = [
   'ovn-bridge-datapath-type',
   chassisMacsKey,
   guardedPortsKey,
+  monitorAllKeys.setting,
+  monitorAllKeys.note,
 ] as const;
 
 /**

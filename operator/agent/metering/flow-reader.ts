@@ -3,6 +3,7 @@
  * or router, to the next one. It loads that datapath's number into `metadata`, and its conntrack zone into `reg11` (ovn-architecture(7)).
  * ovn-controller records each zone under the datapath's name, so the agent needs no connection to the southbound database.
  */
+import { datapathZoneSuffix } from '../../../src/node/host/conntrack-zones.ts';
 import { ctStates, decodeFields, ethTypes, hasBits } from '../../../src/openflow/fields.ts';
 import { tables } from '../../../src/openflow/ids.ts';
 import type { InstalledFlow } from '../../../src/openflow/installed-flow.ts';
@@ -30,12 +31,11 @@ export interface FlowSources {
   zones(): ReadonlyMap<string, number>;
 }
 
-const ZONE_SUFFIX = '_dnat';
 const monotonicMs = (): number => Number(process.hrtime.bigint() / 1_000_000n);
 
 /** Whether OVN is so old that it records the zones under UUIDs. */
 export const lacksDatapathNames = (zones: ReadonlyMap<string, number>): boolean => {
-  const names = [...zones.keys()].filter((name) => name.endsWith(ZONE_SUFFIX));
+  const names = [...zones.keys()].filter((name) => name.endsWith(datapathZoneSuffix));
   return names.length > 0 && !names.some((name) => name.includes('/'));
 };
 
@@ -101,13 +101,13 @@ const nextDatapath = (flow: InstalledFlow): number | undefined =>
 /** The names of the datapaths by their numbers. */
 function datapathNames(replies: readonly Buffer[], zones: ReadonlyMap<string, number>): ReadonlyMap<number, string> {
   const namesByZone = new Map<number | undefined, string>();
-  for (const [name, zone] of zones) if (name.endsWith(ZONE_SUFFIX)) namesByZone.set(zone, name);
+  for (const [name, zone] of zones) if (name.endsWith(datapathZoneSuffix)) namesByZone.set(zone, name);
   const names = new Map<number, string>();
   forEachFlow(replies, (flow) => {
     const next = nextDatapath(flow);
     if (next === undefined || names.has(next)) return;
     const name = namesByZone.get(flow.lastValueSet('reg11'));
-    if (name !== undefined) names.set(next, name.slice(0, -ZONE_SUFFIX.length));
+    if (name !== undefined) names.set(next, name.slice(0, -datapathZoneSuffix.length));
   });
   return names;
 }

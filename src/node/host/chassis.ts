@@ -26,6 +26,7 @@ import {
   guardedPortsKey,
   hardwareOffloadKey,
   hardwareOffloadNoteKey,
+  monitorAllKeys,
   registrationKey,
 } from '../ownership.ts';
 import { entry } from '../rows.ts';
@@ -33,10 +34,14 @@ import { chassisMacs } from '../uplinks/chassis-macs.ts';
 import { hardwareOffload } from '../uplinks/hardware-offload.ts';
 import { bridgeMappings } from '../uplinks/uplink.ts';
 import { wantedDpdk } from './dpdk.ts';
+import { chosenMonitorAll, setsMonitorAll } from './monitor-all.ts';
 import { encapTypes, guardedPorts, tunnelPermit } from './tunnel-guard.ts';
 
 /** Without these, ovn-controller creates no tunnels. */
 const tunnelKeys: readonly string[] = ['ovn-remote', 'ovn-encap-type', 'ovn-encap-ip'];
+
+/** These are removed when they have no value. */
+const optionalKeys: readonly string[] = [guardedPortsKey, ...Object.values(monitorAllKeys)];
 
 /** The encapsulation of a node's tunnels: its own setting, else the installation's. */
 export function encapsulationOf(world: World<AgentInputs>, node: string): 'Geneve' | 'VXLAN' {
@@ -101,6 +106,7 @@ export function translateChassis(world: World<AgentInputs>): Translation {
   const config = configOf(world);
   const southbound = host.southbound ?? config?.spec.database?.southbound;
   const datapathType = host.datapath === 'Userspace' ? 'netdev' : 'system';
+  const monitorAll = world.derive(setsMonitorAll, '') ? 'true' : undefined;
   const known: Readonly<Record<(typeof chassisKeys)[number], string | undefined>> = {
     // Ports are bound to chassis by this name: a name that exists is never changed.
     'system-id': database.present['system-id'] ?? host.node,
@@ -111,10 +117,12 @@ export function translateChassis(world: World<AgentInputs>): Translation {
     'ovn-bridge-datapath-type': datapathType,
     [chassisMacsKey]: chassisMacs(world, host.node),
     [guardedPortsKey]: guardedPorts(world, encapsulationOf(world, host.node)).join(',') || undefined,
+    [monitorAllKeys.setting]: monitorAll ?? chosenMonitorAll(database.present),
+    [monitorAllKeys.note]: monitorAll,
   };
   const permit = tunnelPermit(world, host.node);
   const valueFor = (key: (typeof chassisKeys)[number]): string | undefined => {
-    if (key === guardedPortsKey) return known[key];
+    if (optionalKeys.includes(key)) return known[key];
     if (permit === 'now' || !tunnelKeys.includes(key)) return known[key] ?? database.present[key];
     return permit === 'later' ? database.present[key] : undefined;
   };

@@ -6,6 +6,9 @@ import type { NodeFeature } from '../feature.ts';
 /** `MAX_CT_ZONES` in OVN's controller/ct-zone.h. */
 export const mostZones = 65_535;
 
+/** Each switch and router of the node has one zone whose name ends like this. */
+export const datapathZoneSuffix = '_dnat';
+
 const fix = 'Move pods, Gateways or the clients of platformAccess to other nodes, or select this node for fewer Vpcs.';
 
 export const conntrackZonesHealth: NodeFeature = {

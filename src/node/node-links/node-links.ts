@@ -10,7 +10,7 @@
  */
 
 import { linkDevicePrefixes } from '../../kernel/marks.ts';
-import { ipMigratingTo, ipOfPod, nodesOfIP } from '../../model/addressing/pod-ip.ts';
+import { nodesOfIP } from '../../model/addressing/pod-ip.ts';
 import { ipsOfSubnet, subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { gatewayLinkPortName, linkPortName, serviceLinkName, serviceLinkPortName } from '../../model/port-names.ts';
@@ -397,12 +397,3 @@ export const hasPortIn = (world: World<AgentInputs>, vpc: string): boolean =>
     const ip = world.get('IP', ipOfSandbox(world.get('Sandbox', key)!));
     return ip !== undefined && world.get('Subnet', ip.spec.subnet)?.spec.vpc === vpc;
   });
-
-/** The Vpc of a pod on this node; empty if it is not known. */
-export function vpcOfPod(
-  world: World<AgentInputs>,
-  pod: { readonly namespace: string; readonly name: string; readonly uid: string },
-): string {
-  const ip = ipOfPod(world, pod) ?? ipMigratingTo(world, pod);
-  return world.get('Subnet', (ip && world.get('IP', ip)?.spec.subnet) ?? '')?.spec.vpc ?? '';
-}

@@ -1,4 +1,5 @@
 /** The IP of a pod's interface on this node: what leads from the interface to its Subnet and Vpc. */
+import { ipMigratingTo, ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { IPFacts } from '../../model/facts.ts';
 import type { Derivation, Key, World } from '../../store/store.ts';
 import type { AgentInputs, SandboxFacts } from '../facts.ts';
@@ -33,3 +34,12 @@ export const subnetOfSandbox: Derivation<AgentInputs, string | undefined> = {
   name: 'subnetOfSandbox',
   compute: (world, key) => ipBehindSandbox(world, key)?.spec.subnet,
 };
+
+/** The Vpc of a pod on this node; empty if it is not known. */
+export function vpcOfPod(
+  world: World<AgentInputs>,
+  pod: { readonly namespace: string; readonly name: string; readonly uid: string },
+): string {
+  const ip = ipOfPod(world, pod) ?? ipMigratingTo(world, pod);
+  return world.get('Subnet', (ip && world.get('IP', ip)?.spec.subnet) ?? '')?.spec.vpc ?? '';
+}

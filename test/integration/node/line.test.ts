@@ -46,6 +46,22 @@ describe("the agent's line on Open_vSwitch", () => {
   };
   const ids = (name: string) => vsctl('--columns=external_ids', '--bare', 'list', 'Interface', name);
 
+  it("sets ovn-monitor-all while the node has many Vpcs, and keeps an administrator's value", async () => {
+    const life = await agent();
+    const withVpcs = async (count: number) => {
+      const byPort = new Map(Array.from({ length: count }, (_, zone) => [`vpc/v${zone}_dnat`, zone]));
+      life.line.put('Zones', 'local', { byPort });
+      await life.settled();
+      await life.settled();
+      return vsctl('--if-exists', 'get', 'Open_vSwitch', '.', 'external_ids:ovn-monitor-all');
+    };
+    const seen = [];
+    for (const count of [199, 200, 100, 99, 200]) seen.push(await withVpcs(count));
+    assert.deepEqual(seen, ['', '"true"', '"true"', '', '"true"']);
+    await vsctl('set', 'Open_vSwitch', '.', 'external_ids:ovn-monitor-all=false');
+    for (const count of [300, 0]) assert.equal(await withVpcs(count), '"false"');
+  });
+
   it('configures the node as a chassis and leaves other entries alone', async () => {
     await vsctl('set', 'Open_vSwitch', '.', 'external_ids:rundir=/run/ovs', 'external_ids:ovn-monitor-all=true');
     const life = await agent();

@@ -2,7 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { platformAccessView } from '../../../src/explain/features/platform-access.ts';
+import type { AgentInputs } from '../../../src/node/facts.ts';
+import { setsMonitorAll } from '../../../src/node/host/monitor-all.ts';
 import { wrongHostFindings } from '../../../src/preview/lint/wrong-host-findings.ts';
+import type { World } from '../../../src/store/store.ts';
 import { campus, History } from '../../support/topology/history.ts';
 import { plannedEffects } from '../../support/topology/planned-effects.ts';
 
@@ -39,6 +42,13 @@ describe('platformAccess', () => {
       assert.match(earlier.says('Vpc/red'), /^Overlap/);
       assert.deepEqual(earlier.rows('PlatformLink/red'), []);
     });
+
+  it('makes the node of a client of 200 Vpcs read the whole southbound database', () => {
+    const monitorsAll = ({ now }: History) => (now.world as World<AgentInputs>).derive(setsMonitorAll, '');
+    const few = closed().apply(...Array.from({ length: 199 }, (_, number) => `Vpc v${number} {${access}}`));
+    const many = open(few);
+    assert.deepEqual([few, many, many.remove('Pod/ingress/proxy')].map(monitorsAll), [false, true, false]);
+  });
 
   it('serves no range of the nodes, of Services or of the join network', () => {
     for (const cidr of ['172.30.0.0/24', '10.96.0.0/24', '100.64.0.0/24'])

@@ -1,0 +1,80 @@
+/**
+ * Lets ovn-controller read the whole southbound database on a node that has many Vpcs. Otherwise it names each switch and router that it needs, and
+ * the server compares every logical flow with every name, while it answers no other node (docs/decisions/node-cost.md).
+ */
+import { defaultName } from '../../api/index.ts';
+import { vpcsWithPlatformAccess } from '../../model/indexes.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
+import { type PodSetFacts, platformClientSet, podSetKey } from '../../model/policies/pod-sets.ts';
+import { routerName } from '../../model/port-names.ts';
+import { byShard } from '../../model/shards.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { type AgentInputs, local, type OpenVSwitchFacts } from '../facts.ts';
+import { monitorAllKeys } from '../ownership.ts';
+import { vpcOfPod } from '../pods/sandbox-ip.ts';
+import { datapathZoneSuffix } from './conntrack-zones.ts';
+
+/** The numbers of Vpcs from which the setting is made, and below which it is removed. Each change makes the server read all its rows. */
+const monitorAllLimits = { on: 200, off: 100 } as const;
+
+const setsOfShards = byShard('Vpc', 'platformClientSetsOfVpcs', (world: World<AgentInputs>, vpcs) =>
+  vpcs.flatMap((vpc) => {
+    const sets = world.get('Vpc', vpc)?.spec.platformAccess?.clients.map(platformClientSet) ?? [];
+    return [...new Map(sets.map((set) => [podSetKey(set), set]))];
+  }),
+);
+
+/** The sets of clients that many Vpcs admit. */
+const commonClientSets: Derivation<AgentInputs, readonly PodSetFacts[]> = {
+  name: 'commonPlatformClientSets',
+  compute(world) {
+    if (world.count(vpcsWithPlatformAccess, '') < monitorAllLimits.on) return [];
+    const uses = new Map<string, { readonly set: PodSetFacts; count: number }>();
+    for (const [key, set] of world.derive(setsOfShards, '').flat())
+      getOrCreate(uses, key, () => ({ set, count: 0 })).count++;
+    return [...uses.values()].flatMap(({ set, count }) => (count >= monitorAllLimits.on ? set : []));
+  },
+};
+
+/** Such a pod brings all those Vpcs to the node at once. The agent sees it while ovn-northd still computes their flows. */
+const isCommonClient: Derivation<AgentInputs, boolean> = {
+  name: 'isCommonPlatformClient',
+  compute(world, key) {
+    const pod = world.get('Pod', key);
+    const labels = pod && world.get('Namespace', pod.meta.namespace)?.labels;
+    if (!pod || !labels || vpcOfPod(world, pod.meta) !== defaultName) return false;
+    return world
+      .derive(commonClientSets, '')
+      .some(
+        ({ namespaceSelector, podSelector }) => selects(namespaceSelector, labels) && selects(podSelector, pod.labels),
+      );
+  },
+};
+
+/** The number of Vpcs whose routers ovn-controller has. */
+const localVpcs: Derivation<AgentInputs, number> = {
+  name: 'localVpcs',
+  compute: (world) =>
+    [...(world.get('Zones', local)?.byPort.keys() ?? [])].filter(
+      (name) => name.startsWith(routerName('')) && name.endsWith(datapathZoneSuffix),
+    ).length,
+};
+
+/** Whether the agent sets `ovn-monitor-all`. A value without the agent's note is an administrator's, and stays. */
+export const setsMonitorAll: Derivation<AgentInputs, boolean> = {
+  name: 'setsMonitorAll',
+  compute(world) {
+    const present = world.get('OpenVSwitch', local)?.present ?? {};
+    if (chosenMonitorAll(present) !== undefined) return false;
+    const isSet = monitorAllKeys.note in present;
+    return (
+      world.derive(localVpcs, '') >= monitorAllLimits[isSet ? 'off' : 'on'] ||
+      world.all('Pod').some((key) => world.derive(isCommonClient, key))
+    );
+  },
+};
+
+/** The value that an administrator has set. */
+export const chosenMonitorAll = (present: OpenVSwitchFacts['present']): string | undefined =>
+  present[monitorAllKeys.setting] === present[monitorAllKeys.note] ? undefined : present[monitorAllKeys.setting];
