@@ -41,7 +41,7 @@ const multipartRequest = (name: keyof typeof multipartTypes, ...parts: readonly 
   message(messageTypes.multipartRequest, uint16(multipartTypes[name]), Buffer.alloc(6), ...parts);
 
 /** Selects the flows that match at least these fields, by default in all tables. */
-interface FlowFilter {
+export interface FlowFilter {
   readonly table?: number;
   readonly match?: Match;
   readonly cookie?: bigint;

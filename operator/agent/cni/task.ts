@@ -6,13 +6,13 @@ import { podFlows } from '../../../src/node/egress/node-egress.ts';
 import { routesOfSandbox } from '../../../src/node/egress/pod-routes.ts';
 import { local } from '../../../src/node/facts.ts';
 import { switchedDatapath } from '../../../src/node/host/dpdk.ts';
-import { vpcOfPod } from '../../../src/node/pods/sandbox-ip.ts';
 import { linksOfClient } from '../../../src/node/node-links/node-links.ts';
 import { clusterDestinations } from '../../../src/node/pods/beside.ts';
 import { sandboxKey } from '../../../src/node/pods/sandbox.ts';
-import { ipOfSandbox, isMigrationTarget, mayBeKnownOtherwise } from '../../../src/node/pods/sandbox-ip.ts';
+import { ipOfSandbox, isMigrationTarget, mayBeKnownOtherwise, vpcOfPod } from '../../../src/node/pods/sandbox-ip.ts';
 import { lacksTbf } from '../../../src/node/qos/ceilings.ts';
 import { addressCheckPorts } from '../../../src/node/uplinks/address-checks.ts';
+import { isAttachedToNodes } from '../../../src/topology/join-network/join-network.ts';
 import { CniError, cniCodes } from '../../cni/spec.ts';
 import { ADD_LIMIT_MS } from '../beside/chained-sandboxes.ts';
 import { Retrigger } from '../host/retrigger.ts';
@@ -22,6 +22,7 @@ import { CniServer } from '../pods/cni-server.ts';
 import type { Chain } from '../pods/conflist.ts';
 import { LinkRepair } from '../pods/link-repair.ts';
 import { shieldLink } from '../pods/link-shield.ts';
+import { awaitLogicalFlows } from '../pods/logical-flows.ts';
 import { addMetrics, sandboxMetrics } from '../pods/metrics.ts';
 import { hostInterfaces, releaseOrphans } from '../pods/orphans.ts';
 import { announce, refitPodLink } from '../pods/pod-link.ts';
@@ -180,6 +181,7 @@ async function prepare(core: Core, sandbox: Sandbox): Promise<void> {
   const problems = await kernel.check(owners).catch(refuseWhileStopping);
   const problem = problems.find((each) => !lacksTbf(each));
   if (problem !== undefined) throw new CniError(cniCodes.ioFailure, problem);
+  await awaitFlowsOfPrivateVpc(core, sandbox);
   const isRouted = (routesOfSandbox(store.world, sandbox) ?? []).length > 0;
   if (isRouted || mayBeKnownOtherwise(store.world, sandbox)) await announce(sandbox);
   // Once for all interfaces of a pod: the CNI plugin does not wait for longer.
@@ -189,6 +191,15 @@ async function prepare(core: Core, sandbox: Sandbox): Promise<void> {
     const subnet = store.world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '';
     await kernel.routers.ready(store.world.get('Subnet', subnet)?.spec.vpc ?? '', ADD_LIMIT_MS / 4);
   }
+}
+
+/** A node always has the flows of the Vpcs that are attached to it. */
+async function awaitFlowsOfPrivateVpc({ store: { world }, log }: Core, sandbox: Sandbox): Promise<void> {
+  const vpc = world.get('Subnet', world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '')?.spec.vpc;
+  const number = world.get('SwitchPort', sandbox.hostInterface)?.number;
+  if (vpc === undefined || number === undefined || world.derive(isAttachedToNodes, vpc)) return;
+  if (sandbox.addresses.length > 0 && !(await awaitLogicalFlows(number, sandbox.mac, ADD_LIMIT_MS / 4)))
+    log.info('a pod starts before its node has the flows of its Vpc', { port: sandbox.port, vpc });
 }
 
 /** Resolves when the node's tables have the alias of a client of shared Services, and its service links work. */
