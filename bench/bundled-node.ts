@@ -1,7 +1,7 @@
 // How an installation runs the programs of a node. A test bed runs them with their defaults.
 import { fileURLToPath } from 'node:url';
 import { agentEnvironment, agentMemory } from '../operator/install/programs.ts';
-import { flowCacheKey } from '../operator/ovn/steps/controller.ts';
+import { bundleTimeout, flowCacheKey } from '../operator/ovn/steps/controller.ts';
 import type { AgentOptions } from '../test/support/bed/bed.ts';
 import type { BedNode } from '../test/support/bed/bed-node.ts';
 import { run } from '../tools/command.ts';
@@ -18,7 +18,7 @@ export async function allocatorOf(
 
 /** Restarts the daemons of a node with the settings of the image. */
 export async function useBundledDaemons(node: BedNode): Promise<void> {
-  await node.vsctl('set', 'Open_vSwitch', '.', `${flowCacheKey}=false`);
+  await node.vsctl('set', 'Open_vSwitch', '.', `${flowCacheKey}=false`, bundleTimeout);
   for (const daemon of ['ovn-controller', 'ovs-vswitchd'] as const)
     node.daemonEnv[daemon] = { ...node.daemonEnv[daemon], ...(await allocatorOf(daemon)) };
   await node.restartSwitch();

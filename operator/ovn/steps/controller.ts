@@ -33,6 +33,12 @@ async function hasInstalledFlows(): Promise<boolean> {
 /** The cache of logical flows is a third of ovn-controller's memory. It is off unless the admin has set this key. */
 export const flowCacheKey = 'external_ids:ovn-enable-lflow-cache';
 
+/**
+ * ovn-controller can compute for a long time in the middle of an OpenFlow bundle. By default, ovs-vswitchd discards the bundle after 10 s, and
+ * ovn-controller then computes all flows twice more.
+ */
+export const bundleTimeout = 'other_config:bundle-idle-timeout=600';
+
 /** Before the daemon starts. */
 export async function prepareController(): Promise<void> {
   await rm(installed, { force: true });
@@ -59,7 +65,13 @@ export async function prepareController(): Promise<void> {
     `external_ids:ovn-ofctrl-wait-before-clear=${wait}`,
     `${probeKey}=${probe}`,
     // Unlike "set", this leaves a present value alone.
-    ...['--', 'add', 'Open_vSwitch', '.', ...`${flowCacheKey}=false`.split(':')],
+    ...[`${flowCacheKey}=false`, bundleTimeout].flatMap((each) => [
+      '--',
+      'add',
+      'Open_vSwitch',
+      '.',
+      ...each.split(':'),
+    ]),
   );
 }
 

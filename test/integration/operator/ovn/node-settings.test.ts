@@ -20,6 +20,10 @@ describe('the daemons of a node with the bundled OVN', function () {
   it('have a tuned allocator, and no cache of flows unless the admin has asked for one', async () => {
     await logged(await pod.node.script('controller'), /OVN internal version/);
     assert.equal(await cacheSetting(), '"false"');
+    assert.match(
+      await pod.node.exec('ovs-vsctl', 'get', 'Open_vSwitch', '.', 'other_config'),
+      /bundle-idle-timeout="600"/,
+    );
     const tuned = new Set<string>();
     for (const pid of (await run('ip', ['netns', 'pids', pod.node.netns])).stdout.trim().split('\n')) {
       const read = (file: string): Promise<string> => readFile(`/proc/${pid}/${file}`, 'utf8').catch(() => '');
