@@ -12,6 +12,9 @@ const PAUSE = { factor: 2, mostMs: 10_000 } as const;
 /** A batch that has no confirmation counts as finished after so many times the usual duration. */
 const OVERDUE_FACTOR = 4;
 
+/** A new leader knows no usual duration, so it waits this long for the confirmation of its first batch. */
+const FIRST_OVERDUE_MS = 15_000;
+
 /** The most collected owners in one batch. Urgent changes wait while the consumer works on it, and at this size that takes about twice as long as for one. */
 export const mostOwnersInBatch = 160;
 
@@ -121,7 +124,8 @@ export class Batches {
 
   /** It takes the shorter of two durations, because one long one may be due to a restart of the consumer. */
   get #pauseEnd(): number {
-    const duration = this.#durations.length === 0 ? 0 : Math.min(...this.#durations);
+    if (this.#durations.length === 0) return this.#timed ? this.#timed.writtenAt + FIRST_OVERDUE_MS : this.#writtenAt;
+    const duration = Math.min(...this.#durations);
     const finishedAt = this.#timed
       ? this.#writtenAt + OVERDUE_FACTOR * duration
       : Math.max(this.#writtenAt + duration, this.#confirmedAt);

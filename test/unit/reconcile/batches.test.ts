@@ -91,11 +91,19 @@ describe('batches', () => {
       assert.deepEqual(owners(batches.choose(network('a'), true).changes), ['Net/a']);
     }));
 
-  it('do not pause for one slow answer, nor for a consumer that never answers', () =>
+  it("wait for a new leader's first batch, but only once for a consumer that never answers", () =>
     simulated(async (batches, time) => {
       batches.noteWritten(batches.choose(network('a'), true).changes);
-      assert.ok(batches.choose(network('b'), true).isBatch);
-      batches.noteConfirmation(() => true);
+      const { isBatch, heldUntil } = batches.choose(network('b'), true);
+      assert.ok(!isBatch);
+      await time.sleep(heldUntil! - performance.now());
+      batches.noteWritten(batches.choose(network('b'), true).changes);
+      assert.ok(batches.choose(network('c'), true).isBatch);
+    }));
+
+  it('do not pause for one slow answer', () =>
+    simulated(async (batches, time) => {
+      await write(batches, time, 'a', 0);
       await write(batches, time, 'b', 60_000);
       assert.ok(batches.choose(network('c'), true).isBatch);
     }));
