@@ -10,6 +10,7 @@ import { inspect } from '../support/expect/traces.ts';
 import { announce, changeAddresses, vrrpHeard } from '../support/packets/announce.ts';
 import { tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually, fetchTcp, type Runner, serveTcp } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 const port = 7020;
 const addresses = ['10.81.0.100', 'fd00:81::100'];
@@ -116,6 +117,16 @@ describe('a virtual IP', function () {
     }));
     for (const { answer } of await inspect(cluster, packets))
       assert.match(answer ?? '', /neighbour reaches (ha\/)?b on TCP/);
+  });
+
+  extendedIt('answers every request while the routed shortcut is switched off and on', async () => {
+    for (let round = 0; round < 10; round++) {
+      const patch = JSON.stringify({ spec: { routedShortcut: round % 2 === 0 ? 'Disabled' : null } });
+      await cluster.kubectl('patch', 'vconf/default', '--type=merge', '-p', patch);
+      for (let request = 0; request < 5; request++)
+        for (const from of [far.from, neighbour.from, cluster.fromNode('n1')])
+          for (const address of addresses) assert.equal(await fetchTcp(from, address, port, 5), 'b\n');
+    }
   });
 
   it('is of no use to a pod that it does not select', async () => {
