@@ -8,6 +8,7 @@ import { exchange } from '../operator/agent/host/bridge-socket.ts';
 import { TrafficMeter } from '../operator/agent/metering/meter.ts';
 import { trafficMetrics } from '../operator/agent/metering/metrics.ts';
 import { createMetrics } from '../operator/process/metrics.ts';
+import { metricsText } from '../operator/process/metrics-text.ts';
 import { silentLog } from '../src/log.ts';
 import { getOrCreate } from '../src/store/get-or-create.ts';
 import { OvsdbBed } from '../test/support/bed/ovsdb-server.ts';
@@ -59,7 +60,8 @@ try {
   let round = 0;
   const meter = new TrafficMeter({
     file: chassis.path('traffic.json'),
-    ask: async (request) => (await exchange('br-int', request, 60_000)).map((reply) => withTraffic(reply, round)),
+    ask: async (request, allocate) =>
+      (await exchange('br-int', request, 60_000, allocate)).map((reply) => withTraffic(reply, round)),
     zones: () => zones,
     tenantOf: (vpc) => vpc.split('--')[0],
     onBug: assert.ifError,
@@ -74,7 +76,7 @@ try {
     await delay(600);
     const [cpu, before] = [process.cpuUsage(), switchMs()];
     await meter.update(0);
-    await registry.metrics();
+    await metricsText(registry);
     const { user, system } = process.cpuUsage(cpu);
     samples.push({ agent: (user + system) / 1000, ovs: switchMs() - before });
   }

@@ -185,7 +185,7 @@ function atLargest({
   ];
 }
 
-function onClientNode({ beside, memory, waits, clientNode }: Results): readonly Figure[] {
+function onClientNode({ beside, changes, memory, waits, clientNode }: Results): readonly Figure[] {
   return [
     {
       what: `Time until a node's first client of platform access has its interface, ${beside}`,
@@ -199,6 +199,12 @@ function onClientNode({ beside, memory, waits, clientNode }: Results): readonly 
       unit: 'MiB',
       value: clientNode.memory['ovn-controller']!,
       ceiling: { what: 'without a client', value: memory['ovn-controller']! },
+    },
+    {
+      what: `CPU time of that node's ovn-controller for a new tenant, ${beside}`,
+      unit: 'ms',
+      value: cpuOf(clientNode.tenant, 'ovn-controller'),
+      ceiling: { what: 'without a client', value: cpuOf(changes['a new tenant'], 'ovn-controller') },
     },
     {
       what: `CPU time of that node's agent for a scrape, ${beside}`,

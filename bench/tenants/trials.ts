@@ -200,12 +200,13 @@ export class Trials {
     return seconds;
   }
 
-  /** The worker gets its first client of the platform access, and so the routers of all tenants. Then its agent is scraped. */
+  /** The worker gets its first client of the platform access, and so the routers of all tenants. Then its agent is scraped, and a tenant arrives. */
   async clientOnWorker(): Promise<{
     readonly arrival: ChangeCost;
     readonly memory: ByProgram;
     readonly scrape: ChangeCost;
     readonly meteredVpcs: number;
+    readonly tenant: ChangeCost;
   }> {
     const scene = this.#scene;
     const arrival = report("a real node's first client", await scene.meter.of(() => this.#attachClient()));
@@ -213,9 +214,10 @@ export class Trials {
     const memory = await this.memory();
     const read = async (): Promise<string> => (await scene.agent(worker).get('/metrics'))?.body ?? '';
     // Scrapes that follow each other closely would share a reading.
-    const scrape = report('a scrape', await scene.meter.ofEach(7, read, () => delay(1000)));
+    const scrape = await this.#series('a scrape', () => read().then(() => delay(1000)));
     const meteredVpcs = new Set((await read()).match(/^subnetes_vpc_bytes_total\{vpc="[^"]+/gm)).size;
-    return { arrival, memory, scrape, meteredVpcs };
+    const tenant = report('a new tenant', await scene.meter.of(() => scene.objects.addNetwork(this.#nextNew++)));
+    return { arrival, memory, scrape, meteredVpcs, tenant };
   }
 
   async memory(): Promise<ByProgram> {

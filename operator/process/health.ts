@@ -96,7 +96,7 @@ function ask(check: Check): string | undefined {
   }
 }
 
-function answer(response: ServerResponse, status: number, text: string): void {
+function answer(response: ServerResponse, status: number, text: string | Buffer): void {
   if (!response.hasHeader('content-type')) response.setHeader('content-type', 'text/plain; charset=utf-8');
   response.writeHead(status);
   response.end(text);

@@ -2,6 +2,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { Registry } from 'prom-client';
+import { type ListedMetric, metricsText } from './metrics-text.ts';
 
 /** The environment variable with the token. */
 export const metricsTokenVariable = 'SUBNETES_METRICS_TOKEN';
@@ -19,33 +20,25 @@ const digest = (text: string): Buffer => createHash('sha256').update(text).diges
 const alwaysServed = 'subnetes_namespace_rows';
 
 /** Metrics with the label `tenant` are left out while the program has no token. */
-const isConfidential = ({
-  name,
-  labelNames = [],
-}: {
-  readonly name: string;
-  readonly labelNames?: readonly string[];
-}): boolean => labelNames.includes('tenant') && name !== alwaysServed;
+const isConfidential = ({ name, labelNames = [] }: ListedMetric): boolean =>
+  labelNames.includes('tenant') && name !== alwaysServed;
 
 /** The metrics in Prometheus' format; `undefined` if the client may read none. */
 export async function metricsFor(
   { socket, headers }: IncomingMessage,
   registry: Registry,
   { token = '' }: MetricsAccess,
-): Promise<string | undefined> {
-  if (loopback.test(socket.remoteAddress ?? '')) return registry.metrics();
+): Promise<Buffer | undefined> {
+  if (loopback.test(socket.remoteAddress ?? '')) return metricsText(registry);
   // A Secret that was created from a file often ends with a newline.
   const wanted = token.trim();
   if (wanted !== '') {
     const [, sent = ''] = /^bearer +(.*)$/i.exec(headers.authorization ?? '') ?? [];
-    return timingSafeEqual(digest(sent), digest(wanted)) ? registry.metrics() : undefined;
+    return timingSafeEqual(digest(sent), digest(wanted)) ? metricsText(registry) : undefined;
   }
-  const texts = registry
-    .getMetricsAsArray()
-    .map((metric) =>
-      isConfidential(metric)
-        ? `# ${metric.name} is served only on loopback, because this program has no token. Set metrics.tokenSecret.`
-        : registry.getSingleMetricAsString(metric.name),
-    );
-  return `${(await Promise.all(texts)).join('\n\n')}\n`;
+  return metricsText(registry, (metric) =>
+    isConfidential(metric)
+      ? `# ${metric.name} is served only on loopback, because this program has no token. Set metrics.tokenSecret.`
+      : undefined,
+  );
 }

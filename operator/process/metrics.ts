@@ -1,8 +1,7 @@
 // Prometheus metrics of our programs: one registry each, with the process's own numbers, the event loop's delay and the calls to the
 // API server. The parts of a program add their own to its registry.
-import { Counter, collectDefaultMetrics, Gauge, Histogram, type Registry } from 'prom-client';
+import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 import type { CallObservation } from '../../src/kube/index.ts';
-import { TextRegistry } from './text-registry.ts';
 
 /** The metrics that every program has. */
 export interface Metrics {
@@ -20,7 +19,8 @@ export interface Metrics {
  * @param lagEveryMs how often the event loop's delay is measured. Each time wakes the process, and the figures include this pause
  */
 export function createMetrics(program: string, lagEveryMs = 10): Metrics {
-  const registry = new TextRegistry(program);
+  const registry = new Registry();
+  registry.setDefaultLabels({ program });
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: lagEveryMs });
   const calls = new Counter({
     name: 'subnetes_api_requests_total',

@@ -3,10 +3,12 @@ import { writeSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { message, messageTypes } from '../../../src/openflow/messages.ts';
+import { type Allocate, messageSplitter } from '../../../src/openflow/stream.ts';
 import { CommandError } from './command.ts';
 
 /** What happens on a connection. */
 export interface BridgeListener {
+  readonly allocate?: Allocate | undefined;
   message(text: Buffer): void;
   /** The bridge has carried out the request. */
   done(): void;
@@ -14,10 +16,25 @@ export interface BridgeListener {
   failed(error: CommandError): void;
 }
 
+/** All connections read into this buffer, and copy from it at once. */
+const received = Buffer.allocUnsafe(65_536);
+
 /** Connects and sends messages. The caller destroys the socket. It fails by itself after a timeout that the caller sets. */
 export function connectBridge(bridge: string, request: Buffer, listener: BridgeListener): Socket {
   const path = join(process.env.OVS_RUNDIR ?? '/run/openvswitch', `${bridge}.mgmt`);
-  const socket = connect({ path });
+  const split = messageSplitter((reply) => {
+    if (socket.destroyed) return;
+    const type = reply.readUInt8(1);
+    if (type === messageTypes.error) fail(`OpenFlow error ${reply.readUInt16BE(8)}`);
+    else if (type === messageTypes.barrierReply) listener.done();
+    else if (type === messageTypes.echoRequest) socket.write(message(messageTypes.echoReply, reply.subarray(8)));
+    else listener.message(reply);
+  }, listener.allocate);
+  const callback = (length: number): boolean => {
+    split(received.subarray(0, length));
+    return true;
+  };
+  const socket: Socket = connect({ path, onread: { buffer: received, callback } });
   const fail = (failure: string): void => {
     socket.destroy();
     listener.failed(new CommandError([path], failure, ''));
@@ -25,19 +42,6 @@ export function connectBridge(bridge: string, request: Buffer, listener: BridgeL
   socket.on('timeout', () => fail('Open vSwitch does not answer'));
   socket.on('error', (error) => fail(error.message));
   socket.on('end', () => fail('Open vSwitch has closed the connection'));
-  let received = Buffer.alloc(0);
-  socket.on('data', (chunk) => {
-    received = Buffer.concat([received, chunk]);
-    while (!socket.destroyed && received.length >= 8 && received.length >= received.readUInt16BE(2)) {
-      const reply = received.subarray(0, Math.max(8, received.readUInt16BE(2)));
-      received = received.subarray(reply.length);
-      const type = reply.readUInt8(1);
-      if (type === messageTypes.error) fail(`OpenFlow error ${reply.readUInt16BE(8)}`);
-      else if (type === messageTypes.barrierReply) listener.done();
-      else if (type === messageTypes.echoRequest) socket.write(message(messageTypes.echoReply, reply.subarray(8)));
-      else listener.message(reply);
-    }
-  });
   sendHello(socket);
   socket.write(Buffer.concat([request, message(messageTypes.barrierRequest)]));
   return socket;
@@ -58,10 +62,16 @@ function sendHello(socket: Socket): void {
 }
 
 /** Sends messages, and resolves with all replies when the bridge has carried them out. @throws {CommandError} */
-export function exchange(bridge: string, request: Buffer, timeoutMs: number): Promise<readonly Buffer[]> {
+export function exchange(
+  bridge: string,
+  request: Buffer,
+  timeoutMs: number,
+  allocate?: Allocate,
+): Promise<readonly Buffer[]> {
   return new Promise((resolve, reject) => {
     const replies: Buffer[] = [];
     const socket = connectBridge(bridge, request, {
+      allocate,
       message: (reply) => replies.push(reply),
       done() {
         socket.destroy();

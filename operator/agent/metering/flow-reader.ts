@@ -4,13 +4,15 @@
  * ovn-controller records each zone under the datapath's name, so the agent needs no connection to the southbound database.
  */
 import { datapathZoneSuffix } from '../../../src/node/host/conntrack-zones.ts';
-import { ctStates, decodeFields, ethTypes, hasBits } from '../../../src/openflow/fields.ts';
+import { ctStates, decodeFields, hasBits } from '../../../src/openflow/fields.ts';
 import { tables } from '../../../src/openflow/ids.ts';
 import type { InstalledFlow } from '../../../src/openflow/installed-flow.ts';
 import { flowsRequest } from '../../../src/openflow/messages.ts';
 import { forEachFlow, readFlows } from '../../../src/openflow/replies.ts';
+import { type Allocate, ReusedMemory } from '../../../src/openflow/stream.ts';
 import { gatewayRouterPriority } from '../../../src/topology/egress/priorities.ts';
-import { type Crossing, crossingsBetween, meteringPolicies } from './paths.ts';
+import { type Crossing, meteringPolicies } from './paths.ts';
+import { ZoneCrossings } from './zone-crossings.ts';
 
 export interface CountingFlow {
   readonly flow: Pick<InstalledFlow, 'id' | 'cookie' | 'ageMs' | 'packets' | 'bytes'>;
@@ -26,10 +28,13 @@ export interface Reading {
 }
 
 export interface FlowSources {
-  ask(request: Buffer): Promise<readonly Buffer[]>;
+  ask(request: Buffer, allocate?: Allocate): Promise<readonly Buffer[]>;
   /** ovn-controller's conntrack zones, by name. */
   zones(): ReadonlyMap<string, number>;
 }
+
+/** Selects the flows that match a logical input port, whose key has 16 bits. All policies that count do so, and few others. */
+const anyInputPort = { reg14: { value: 0, mask: 0xffff_0000 } } as const;
 
 const monotonicMs = (): number => Number(process.hrtime.bigint() / 1_000_000n);
 
@@ -42,13 +47,16 @@ export const lacksDatapathNames = (zones: ReadonlyMap<string, number>): boolean 
 /** The reader of one node. */
 export class FlowReader {
   readonly #sources: FlowSources;
+  readonly #memory = new ReusedMemory();
   /** The table of router policies, whose number depends on OVN's version. Absent while the node has no Gateway's router. */
   #policyTable: number | undefined;
+  #crossings: ZoneCrossings | undefined;
 
   constructor(sources: FlowSources) {
     this.#sources = sources;
   }
 
+  /** The flows of a reading are valid until the next one begins. */
   async read(): Promise<Reading> {
     const { reading, gateway, hasPolicies } = await this.#readTables();
     if (hasPolicies) return reading;
@@ -61,14 +69,14 @@ export class FlowReader {
     // The policies come last, so their counters are never behind those of the output table.
     const requests = [
       flowsRequest({ table: tables.output }),
-      ...(table === undefined
-        ? []
-        : Object.values(ethTypes).map((ethType) => flowsRequest({ table, match: { ethType } }))),
+      ...(table === undefined ? [] : [flowsRequest({ table, match: anyInputPort })]),
     ];
     const askedAt = monotonicMs();
-    const replies = await this.#sources.ask(Buffer.concat(requests));
+    const replies = await this.#sources.ask(Buffer.concat(requests), this.#memory.allocator());
     const answeredAt = monotonicMs();
-    const { flows, vpcsByGateway } = borderFlows(replies, datapathNames(replies, this.#sources.zones()));
+    const zones = this.#sources.zones();
+    if (this.#crossings?.zones !== zones) this.#crossings = new ZoneCrossings(zones);
+    const { flows, vpcsByGateway } = borderFlows(replies, this.#crossings);
     let hasPolicies = false;
     forEachFlow(replies, (flow) => {
       const vpc = flow.table === table && vpcsByGateway.get(flow.metadata ?? 0);
@@ -98,34 +106,33 @@ function isInwardPolicy({ priority, match }: InstalledFlow): boolean {
 const nextDatapath = (flow: InstalledFlow): number | undefined =>
   flow.table === tables.output ? flow.lastValueSet('metadata') : undefined;
 
-/** The names of the datapaths by their numbers. */
-function datapathNames(replies: readonly Buffer[], zones: ReadonlyMap<string, number>): ReadonlyMap<number, string> {
-  const namesByZone = new Map<number | undefined, string>();
-  for (const [name, zone] of zones) if (name.endsWith(datapathZoneSuffix)) namesByZone.set(zone, name);
-  const names = new Map<number, string>();
+/** The named zones of the datapaths, by their numbers. */
+function datapathZones(replies: readonly Buffer[], known: ZoneCrossings): ReadonlyMap<number, number> {
+  const zones = new Map<number, number>();
   forEachFlow(replies, (flow) => {
     const next = nextDatapath(flow);
-    if (next === undefined || names.has(next)) return;
-    const name = namesByZone.get(flow.lastValueSet('reg11'));
-    if (name !== undefined) names.set(next, name.slice(0, -datapathZoneSuffix.length));
+    if (next === undefined || zones.has(next)) return;
+    const zone = flow.lastValueSet('reg11');
+    if (zone !== undefined && known.has(zone)) zones.set(next, zone);
   });
-  return names;
+  return zones;
 }
 
 /** The flows into and out of the Vpcs' routers, and the Vpc of each Gateway's router by its number. */
 function borderFlows(
   replies: readonly Buffer[],
-  names: ReadonlyMap<number, string>,
+  known: ZoneCrossings,
 ): { readonly flows: CountingFlow[]; readonly vpcsByGateway: ReadonlyMap<number, string> } {
+  const zones = datapathZones(replies, known);
   const flows: CountingFlow[] = [];
   const vpcsByGateway = new Map<number, string>();
   forEachFlow(replies, (flow) => {
     const next = nextDatapath(flow);
     if (next === undefined) return;
-    const from = names.get(flow.metadata ?? 0);
-    const to = names.get(next);
+    const from = zones.get(flow.metadata ?? 0);
+    const to = zones.get(next);
     const isNamed = from !== undefined && to !== undefined;
-    const crossings = isNamed ? crossingsBetween(from, to) : [];
+    const crossings = isNamed ? known.between(from, to) : [];
     const first = crossings[0];
     if (first || !isNamed) flows.push({ flow, crossings });
     if (first?.path === 'gateway' && first.direction === 'egress') vpcsByGateway.set(next, first.vpc);

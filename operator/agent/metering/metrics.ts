@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Counter, Gauge, type Registry } from 'prom-client';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
-import { writeOwnLines } from '../../process/text-registry.ts';
+import { writeOwnLines } from '../../process/metrics-text.ts';
 import type { TrafficMeter } from './meter.ts';
 import { type Total, units } from './totals.ts';
 
@@ -20,6 +20,10 @@ const labelTexts = new WeakMap<Total, string>();
 const labelsOf = (total: Total): string =>
   getOrCreate(labelTexts, total, () => labelNames.map((name) => `${name}=${JSON.stringify(total[name])}`).join());
 
+function* linesOf(totals: readonly Total[], unit: (typeof units)[number]): Iterable<string> {
+  for (const total of totals) yield `${trafficMetricNames[unit]}{${labelsOf(total)},program="agent"} ${total[unit]}`;
+}
+
 export function trafficMetrics(registry: Registry, meter: TrafficMeter): void {
   const update = (): Promise<void> =>
     Promise.race([meter.update(MAX_AGE_MS), delay(WAIT_MS, undefined, { ref: false })]);
@@ -30,10 +34,9 @@ export function trafficMetrics(registry: Registry, meter: TrafficMeter): void {
   };
   for (const unit of units) {
     const name = trafficMetricNames[unit];
-    writeOwnLines(new Counter({ name, help: help[unit], labelNames, registers: [registry] }), async (common) => {
-      await update();
-      return meter.totals.map((total) => `${name}{${labelsOf(total)},${common}} ${total[unit]}`);
-    });
+    writeOwnLines(new Counter({ name, help: help[unit], labelNames, registers: [registry] }), () =>
+      update().then(() => linesOf(meter.totals, unit)),
+    );
   }
   new Gauge({
     name: 'subnetes_metering_up',

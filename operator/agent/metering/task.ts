@@ -18,7 +18,7 @@ export function metering({ options: { registry, cniSocket, onBug }, store: { wor
   if (!registry) return {};
   const meter = new TrafficMeter({
     file: join(dirname(cniSocket), 'traffic.json'),
-    ask: (request) => exchange(integrationBridge, request, MAX_AGE_MS),
+    ask: (request, allocate) => exchange(integrationBridge, request, MAX_AGE_MS, allocate),
     zones: () => world.get('Zones', local)?.byPort ?? new Map(),
     tenantOf(name) {
       const vpc = world.get('Vpc', name);

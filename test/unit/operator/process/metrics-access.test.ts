@@ -13,7 +13,7 @@ describe('access to metrics', () => {
 
   async function served(token: string | undefined, remoteAddress: string | undefined, authorization?: string) {
     const request = { socket: { remoteAddress }, headers: { authorization } } as never;
-    return (await metricsFor(request, registry, { token }))?.match(/^\w+/gm)?.join();
+    return (await metricsFor(request, registry, { token }))?.toString().match(/^\w+/gm)?.join();
   }
 
   it('is complete on loopback', async () => {

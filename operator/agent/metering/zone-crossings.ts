@@ -1,0 +1,28 @@
+/** What crosses between two datapaths, by their conntrack zones. It is kept between readings, because the zones seldom change. */
+import { datapathZoneSuffix, mostZones } from '../../../src/node/host/conntrack-zones.ts';
+import { getOrCreate } from '../../../src/store/get-or-create.ts';
+import { type Crossing, crossingsBetween } from './paths.ts';
+
+export class ZoneCrossings {
+  /** ovn-controller's zones, by name. */
+  readonly zones: ReadonlyMap<string, number>;
+  readonly #names = new Map<number, string>();
+  readonly #known = new Map<number, readonly Crossing[]>();
+
+  constructor(zones: ReadonlyMap<string, number>) {
+    this.zones = zones;
+    for (const [name, zone] of zones)
+      if (name.endsWith(datapathZoneSuffix)) this.#names.set(zone, name.slice(0, -datapathZoneSuffix.length));
+  }
+
+  has(zone: number): boolean {
+    return this.#names.has(zone);
+  }
+
+  /** Both zones must be known to {@link has}. */
+  between(from: number, to: number): readonly Crossing[] {
+    return getOrCreate(this.#known, from * (mostZones + 1) + to, () =>
+      crossingsBetween(this.#names.get(from)!, this.#names.get(to)!),
+    );
+  }
+}

@@ -1,0 +1,45 @@
+/**
+ * Formats the answer to a scrape. prom-client formats every label anew, and copies the whole text several times, which makes V8 collect its whole
+ * heap. A metric with thousands of series therefore writes its own lines, and the text is assembled outside of the heap.
+ */
+import type { Metric, Registry } from 'prom-client';
+
+/** Returns a metric's series in Prometheus' text format, with all their labels. */
+type Lines = () => Promise<Iterable<string>>;
+
+/** What a registry lists. */
+export interface ListedMetric {
+  readonly name: string;
+  readonly labelNames?: readonly string[];
+}
+
+const CHUNK_CHARACTERS = 16_384;
+const ownLines = new WeakMap<object, Lines>();
+
+/** Gives a metric its series in {@link metricsText}. */
+export const writeOwnLines = (metric: Metric, lines: Lines): void => void ownLines.set(metric, lines);
+
+/** @param substitute returns a comment for a metric that is left out */
+export async function metricsText(
+  registry: Registry,
+  substitute?: (metric: ListedMetric) => string | undefined,
+): Promise<Buffer> {
+  const parts = registry.getMetricsAsArray().map(async (metric) => {
+    const comment = substitute?.(metric);
+    if (comment !== undefined) return chunksOf(comment, []);
+    return chunksOf(await registry.getSingleMetricAsString(metric.name), (await ownLines.get(metric)?.()) ?? []);
+  });
+  return Buffer.concat((await Promise.all(parts)).flat());
+}
+
+function chunksOf(head: string, lines: Iterable<string>): readonly Buffer[] {
+  const chunks: Buffer[] = [];
+  let text = `${head}\n`;
+  for (const line of lines) {
+    text += `${line}\n`;
+    if (text.length < CHUNK_CHARACTERS) continue;
+    chunks.push(Buffer.from(text));
+    text = '';
+  }
+  return [...chunks, Buffer.from(`${text}\n`)];
+}
