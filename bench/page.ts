@@ -131,6 +131,27 @@ const sections: Readonly<Record<string, readonly Paragraph[]>> = {
         text: ({ ours, baseline }) => `${name} used **${ours}** of memory, and ${baseline} in the smaller cluster.`,
       }),
     ),
+    {
+      item: 'tenants',
+      what: /first client of platform access/,
+      text: ({ ours }) =>
+        `A node with a client of platform access has the flows of all tenants. Its first client waited **${ours}** for its interface.`,
+    },
+    {
+      item: 'tenants',
+      what: /^Memory of ovn-controller on that node/,
+      text: ({ ours }) => `That node's ovn-controller then had **${ours}**.`,
+    },
+    {
+      item: 'tenants',
+      what: /that node's ovn-controller for a new tenant/,
+      text: ({ ours }) => `It needed **${ours}** of CPU time for each further tenant.`,
+    },
+    {
+      item: 'tenants',
+      what: /agent for a scrape/,
+      text: ({ ours }) => `A scrape of the metrics cost that node's agent **${ours}** of CPU time.`,
+    },
   ],
   'How long does recovery take?': [
     {
