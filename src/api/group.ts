@@ -86,6 +86,9 @@ export const defaultSubnetLabel = `${group}/default-subnet`;
 /** The annotation of a pod's IP that names the preferred Subnet, if that Subnet could not give the pod an address. */
 export const overflowAnnotation = `${group}/overflow-from`;
 
+/** The annotation of an IP whose pod the controller has found misplaced. Its value is a time, and it does not apply to pods that were created later. */
+export const misplacedAnnotation = `${group}/misplaced`;
+
 /** `reason` of a Node's condition NetworkUnavailable while its agent is lost. It is stored in clusters: never change it. */
 export const agentAwayReason = 'SubnetesAgentAway';
 

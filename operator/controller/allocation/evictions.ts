@@ -1,5 +1,7 @@
 /** Evicts the pods that started just before their Subnet, NetworkAttachment or fixed address, and says why in an event on each pod. */
 
+import { misplacedAnnotation } from '../../../src/api/group.ts';
+import { defaultName } from '../../../src/api/index.ts';
 import { KubeError } from '../../../src/kube/errors.ts';
 import type { EventRecorder } from '../../../src/kube/events.ts';
 import type { Inputs, IPFacts } from '../../../src/model/facts.ts';
@@ -12,13 +14,15 @@ import {
   misplacedPod,
   podsInTheWayOf,
 } from '../../../src/topology/misplaced-pods/misplaced-pods.ts';
-import { Stage, type StageContext } from '../stage.ts';
+import { patchAt, Stage, type StageContext } from '../stage.ts';
 import { warnAbout } from '../warnings.ts';
 
 /** Milliseconds before the first attempt. The rest of a chart arrives meanwhile, so a pod that missed several objects is replaced only once. */
 const FIRST_ATTEMPT_MS = 1500;
 /** The longest pause in milliseconds between two attempts for a pod whose eviction is refused. */
 const MAX_PAUSE_MS = 15_000;
+/** The age up to which a pod can become misplaced. It leaves time for a controller that was down when the pod's Subnet arrived. */
+const MAX_AGE_MINUTES = 10;
 
 /** A misplaced pod, and why it is not evicted if so. */
 interface Case extends MisplacedPod {
@@ -44,6 +48,7 @@ export class Evictions {
   readonly #stage: Stage;
   /** By the pod's key, until the pod is gone. */
   readonly #progress = new Map<string, Progress>();
+  #cutoffMinute = 0;
 
   constructor(context: StageContext, events: EventRecorder) {
     this.#context = context;
@@ -63,7 +68,9 @@ export class Evictions {
         act: (key, cases) => this.#handle('IP', key, cases),
       });
     context.feed.listen({
+      put: () => this.#advanceCutoff(),
       remove: (kind, key) => {
+        this.#advanceCutoff();
         if (kind === 'Pod') this.#forget(key);
       },
     });
@@ -79,8 +86,24 @@ export class Evictions {
     this.#stage.stop();
   }
 
+  /** Only a changed object can make a pod misplaced, so the cutoff needs no timer. */
+  #advanceCutoff(): void {
+    const minute = Math.floor(Date.now() / 60_000) - MAX_AGE_MINUTES;
+    if (minute === this.#cutoffMinute) return;
+    this.#cutoffMinute = minute;
+    this.#context.line.putNow('EvictionCutoff', defaultName, new Date(minute * 60_000).toISOString());
+  }
+
+  /** Keeps the pod misplaced beyond the cutoff, for example while a PodDisruptionBudget delays its eviction. */
+  async #record(pod: Inputs['Pod'], ip: IPFacts): Promise<void> {
+    const time = pod.meta.created > ip.meta.created ? pod.meta.created : ip.meta.created;
+    if (ip.misplacedAt === time) return;
+    await patchAt(this.#context, 'IP', keyOf(ip.meta), { metadata: { annotations: { [misplacedAnnotation]: time } } });
+  }
+
   async #handle(kind: 'Pod' | 'IP', key: string, cases: readonly Case[]): Promise<void> {
-    for (const { pod, cause, spared } of cases) {
+    for (const { pod, ip, cause, spared } of cases) {
+      await this.#record(pod, ip);
       const progress = this.#progressOf(pod);
       const story = `The pod started just before ${cause}.`;
       if (spared !== undefined) {

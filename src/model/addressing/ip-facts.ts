@@ -1,5 +1,5 @@
 // What translations may read of an IP. A controller keeps one of these for each pod, so their shape decides its memory.
-import { overflowAnnotation } from '../../api/group.ts';
+import { misplacedAnnotation, overflowAnnotation } from '../../api/group.ts';
 import { findCondition, type IP, type IPAttachment, type IPSpec, labels } from '../../api/index.ts';
 import { hasTrait } from '../../api/reason-lookup.ts';
 import { type BackupFacts, backupFacts } from '../backup-note.ts';
@@ -32,6 +32,8 @@ export interface IPFacts extends ResourceFacts<IPSpec>, BackupFacts {
   readonly ownerless?: true;
   /** The controller chose its Subnet because the preferred Subnet could not give the pod an address. */
   readonly overflowed?: true;
+  /** The value of {@link misplacedAnnotation}. */
+  readonly misplacedAt?: string;
   /** Of a virtual machine: the pod that runs it, and the one that it is moving to. */
   readonly pod?: string;
   readonly movingTo?: string;
@@ -59,6 +61,7 @@ export function ipFacts(ip: IP): IPFacts {
   const uid = made ? spec.target?.uid : status?.uid;
   const node = made ? spec.node : status?.node;
   const attachment = made ? spec.attachment : status?.attachment;
+  const misplacedAt = metadata.annotations?.[misplacedAnnotation];
   const readyReason = findCondition(status?.conditions, 'Ready')?.reason;
   const { meta, accepted, acceptedGeneration, programmed } = resourceFacts(ip, spec);
   // Named one by one: V8 gives every object that is spread first and added to afterwards a hidden class of its own.
@@ -81,6 +84,7 @@ export function ipFacts(ip: IP): IPFacts {
     ...(retainedButOwned ? { retainedButOwned } : {}),
     ...(ownerless ? { ownerless } : {}),
     ...(metadata.annotations?.[overflowAnnotation] === undefined ? {} : { overflowed: true as const }),
+    ...(misplacedAt === undefined ? {} : { misplacedAt }),
     ...(status?.pod === undefined ? {} : { pod: status.pod }),
     ...(status?.migration === undefined ? {} : { movingTo: status.migration.pod, movingToNode: status.migration.node }),
     ...(status?.sourcePod === undefined ? {} : { sourcePod: status.sourcePod }),

@@ -2,10 +2,11 @@
  * Recognises pods that started just before the object that was meant for them. Helm, Argo CD and Flux all create workloads before custom
  * resources, so such a pod has an address that only the order of creation chose.
  *
- * Only stored timestamps are compared, and never the present time. A restarted controller therefore reaches the same answer, and a pod that is
- * created later can never qualify, which is why eviction cannot loop.
+ * The order comes from stored timestamps. A restarted controller therefore reaches the same answer, and a pod that is created later can never
+ * qualify, which is why eviction cannot loop.
  */
 
+import { defaultName } from '../../api/index.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { claimedAddresses, ipsByAddress, ipsByTarget, podsOfMachine, targetOf } from '../../model/indexes.ts';
@@ -43,6 +44,20 @@ export function isJustBefore(world: World<Inputs>, created: string, arrivals: re
   });
 }
 
+/**
+ * Whether a pod or its retained IP came just before an object, and the controller noticed that while the pod was new. Otherwise a later change
+ * has made the object match, such as a new label or the deletion of another Subnet. Such changes leave no timestamp.
+ */
+export function cameTooEarly(
+  world: World<Inputs>,
+  ip: IPFacts | undefined,
+  created: string,
+  arrivals: readonly string[],
+): boolean {
+  if (!isJustBefore(world, created, arrivals)) return false;
+  return created <= (ip?.misplacedAt ?? '') || created >= (world.get('EvictionCutoff', defaultName) ?? '');
+}
+
 /** The times at which a Subnet may have begun to select pods: its creation, its last edit, and the creation of its Vpc. */
 export const arrivalsOfSubnet: Derivation<Inputs, readonly string[]> = {
   name: 'arrivalsOfSubnet',
@@ -77,7 +92,7 @@ export function properSubnet(world: World<Inputs>, pod: Inputs['Pod'], ip: IPFac
 export function lateSubnet(world: World<Inputs>, pod: Inputs['Pod'], ip: IPFacts): string | undefined {
   const subnet = properSubnet(world, pod, ip);
   if (subnet === undefined) return undefined;
-  return isJustBefore(world, placedAt(pod, ip), world.derive(arrivalsOfSubnet, subnet)) ? subnet : undefined;
+  return cameTooEarly(world, ip, placedAt(pod, ip), world.derive(arrivalsOfSubnet, subnet)) ? subnet : undefined;
 }
 
 /** Whether an IP is a user's fixed address for a pod or a virtual machine. */
@@ -109,7 +124,7 @@ export function retainsWrongAddress(world: World<Inputs>, ip: IPFacts): boolean 
     (rival) =>
       isFixedAddress(rival) &&
       !rival.meta.deleting &&
-      isJustBefore(world, meta.created, [rival.meta.created]) &&
+      cameTooEarly(world, ip, meta.created, [rival.meta.created]) &&
       mayClaim(world, keyOf(rival.meta)),
   );
   if (hasLateRival || isInUse) return hasLateRival;

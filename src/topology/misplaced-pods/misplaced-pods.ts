@@ -1,12 +1,13 @@
 /** Finds the running pods that lack something because they started just before a Subnet, a NetworkAttachment or a fixed address. */
 
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
-import type { Inputs } from '../../model/facts.ts';
+import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { attachmentsOfNamespace, ipsByTarget, targetOf } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import {
   arrivalsOfSubnet,
+  cameTooEarly,
   isChosenByController,
   isFixedAddress,
   isJustBefore,
@@ -28,6 +29,8 @@ type Pod = Inputs['Pod'];
 /** A pod that would have another network if it started now. */
 export interface MisplacedPod {
   readonly pod: Pod;
+  /** The pod's IP that records the finding. */
+  readonly ip: IPFacts;
   /** What came too late and what the pod lacks, as the end of the sentence "The pod started just before …". */
   readonly cause: string;
 }
@@ -60,7 +63,8 @@ export function isLateAttachment(world: World<Inputs>, pod: Pod, attachment: Inp
   const { subnet, device } = attachment.spec;
   if (subnet !== undefined && subnetRefusal(world, subnet, pod.meta.namespace)) return false;
   if (device?.resource !== undefined && !pod.devices?.includes(device.resource)) return false;
-  return isJustBefore(world, pod.meta.created, arrivalsOfAttachment(world, attachment));
+  const ip = world.get('IP', ipOfPod(world, pod.meta) ?? '');
+  return cameTooEarly(world, ip, pod.meta.created, arrivalsOfAttachment(world, attachment));
 }
 
 /** The pod of a key, if it started just before its Subnet or one of its NetworkAttachments. */
@@ -74,11 +78,11 @@ export function misplacedPod(world: World<Inputs>, key: string): MisplacedPod | 
   if (!ip) return undefined;
   const subnet = lateSubnet(world, pod, ip);
   if (subnet !== undefined)
-    return { pod, cause: `Subnet ${subnet}, which selects it, and got an address of Subnet ${ip.spec.subnet}` };
+    return { pod, ip, cause: `Subnet ${subnet}, which selects it, and got an address of Subnet ${ip.spec.subnet}` };
   const attachment = missedAttachments(world, pod).find((each) => isLateAttachment(world, pod, each));
   if (!attachment) return undefined;
   const { meta, spec } = attachment;
-  return { pod, cause: `NetworkAttachment ${meta.name}, which selects it, and lacks its ${spec.interface}` };
+  return { pod, ip, cause: `NetworkAttachment ${meta.name}, which selects it, and lacks its ${spec.interface}` };
 }
 
 /**
@@ -100,11 +104,11 @@ export function podsInTheWayOf(world: World<Inputs>, key: string): readonly Misp
       return [];
     const pod = world.get('Pod', podKeyOf(rival))!;
     const arrivals = [fixed.meta.created, ...(isTaken ? [] : world.derive(arrivalsOfSubnet, fixed.spec.subnet))];
-    if (!isJustBefore(world, placedAt(pod, rival), arrivals)) return [];
+    if (!cameTooEarly(world, rival, placedAt(pod, rival), arrivals)) return [];
     const lack = isTaken
       ? `which asks for the pod's address ${finding.value}`
       : 'which names it, and got another address';
-    return { pod, cause: `IP ${fixed.meta.name}, ${lack}` };
+    return { pod, ip: rival, cause: `IP ${fixed.meta.name}, ${lack}` };
   });
 }
 
