@@ -25,6 +25,7 @@ import { NamesProgress } from './names/names-progress.ts';
 import { AgentPresence } from './nodes/agent-presence.ts';
 import { ChassisSweeper } from './nodes/chassis-sweeper.ts';
 import { nodeLabels } from './nodes/node-labels.ts';
+import { silentStandbysStage } from './nodes/silent-standbys.ts';
 import { NorthdCheck } from './northd-check/northd-check.ts';
 import { ClusterPolicyStatus } from './policies/cluster-policy-status.ts';
 import { Reporter } from './reporter.ts';
@@ -110,6 +111,7 @@ export const stageFactories: readonly StageFactory[] = [
   (context, services) => new Monitoring(context, services),
   (context, { northbound, installation }) => new NamesProgress(context, northbound, { installation }),
   (context) => new AgentPresence(context),
+  (context, { southbound }) => southbound && silentStandbysStage(context, southbound),
   nodeLabels,
   (context) => new Hearings(context),
   onlyWith('hybridOverlay', (context, { events }) => hybridAnnotationsStage(context, events)),

@@ -65,8 +65,16 @@ export const allNorthboundFeatures = Object.keys(northboundFeatures).sort() as r
 export interface GatewayPortFacts {
   /** Name of the chassis that has claimed it; `undefined` while none has. */
   readonly chassis: string | undefined;
+  /** Present while no chassis has claimed it, if this process has seen an earlier claim. */
+  readonly isReleased?: true;
   /** Of a link to another cluster: present once that has not changed for some seconds. */
   readonly isSteady?: true;
+}
+
+/** The two nodes of a router port's OVN group while the controller leaves the second one out, by the port's name. */
+export interface SilentStandbyFacts {
+  readonly active: string;
+  readonly standby: string;
 }
 
 /** A port of type virtual as the southbound database shows it, by its name. */

@@ -64,13 +64,19 @@ export function feedSouthbound(database: OvsdbClient, { line, store }: FeedTarge
   feedVirtualPorts(database, line);
   feedDatapathKeys(database, { line, store });
   const told = new Set<string>();
-  const claims = new BorderClaims((port, facts) => line.put('GatewayPort', port, facts));
+  const everClaimed = new Set<string>();
+  const put = (port: string, facts: Inputs['GatewayPort']): void => {
+    if (facts.chassis !== undefined) everClaimed.add(port);
+    const isReleased = facts.chassis === undefined && everClaimed.has(port);
+    line.put('GatewayPort', port, isReleased ? { ...facts, isReleased } : facts);
+  };
+  const claims = new BorderClaims(put);
   const tell = (row: Row) => {
     const name = String(row.logical_port);
     if (!name.startsWith(GATEWAYS) && !name.startsWith(`${PREFIX}${borderPrefix}`)) return;
     told.add(name);
     const [port, chassis] = [name.slice(PREFIX.length), chassisOf(database, row)];
-    if (name.startsWith(GATEWAYS)) line.put('GatewayPort', port, { chassis });
+    if (name.startsWith(GATEWAYS)) put(port, { chassis });
     else claims.tell(port, chassis);
   };
   const tellAll = () => {
@@ -81,6 +87,7 @@ export function feedSouthbound(database: OvsdbClient, { line, store }: FeedTarge
   };
   const forget = (name: string) => {
     claims.forget(name.slice(PREFIX.length));
+    everClaimed.delete(name.slice(PREFIX.length));
     if (told.delete(name)) line.remove('GatewayPort', name.slice(PREFIX.length));
   };
   database.replica.on('changes', (changes) => {

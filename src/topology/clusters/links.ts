@@ -7,6 +7,7 @@ import { innerAddress, linkKey, linkRoom } from '../../net/cluster-link.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { nodeOfChassis } from '../gateways/gateway-placement.ts';
 import { isImpaired, rankOf } from '../health/fitness.ts';
+import { silentStandby } from '../health/silent-standby.ts';
 import { remotePeering } from '../peerings/peerings.ts';
 import type { RemotePeering } from '../peerings/remote.ts';
 import { type BorderNode, borderNodes } from './border-nodes.ts';
@@ -97,7 +98,9 @@ export const carriers: Derivation<Inputs, readonly Carrier[]> = {
 export function groupMembers(world: World<Inputs>, name: string): readonly Carrier[] {
   const bridged = world.derive(carriers, name).filter(({ state }) => state);
   const hasRelief = bridged.some((node) => works(node) && !isImpaired(node.fitness));
-  return bridged.filter(({ fitness }) => !hasRelief || fitness.grade !== 'broken');
+  const members = bridged.filter(({ fitness }) => !hasRelief || fitness.grade !== 'broken');
+  const silent = silentStandby(world, borderPortName(name), members);
+  return members.filter((node) => node.name !== silent);
 }
 
 /** Where a link is, and whether it carries packets. */

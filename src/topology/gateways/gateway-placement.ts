@@ -14,6 +14,7 @@ import { isRouted, isRoutedGateway, isSubnetAnnounced } from '../../model/routed
 import { parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { countsAsReady, type Duty, fitnessOf, isAgentAway, isImpaired, lacksKeys, rankOf } from '../health/fitness.ts';
+import { silentStandby } from '../health/silent-standby.ts';
 import { reportedChassis } from '../host/chassis-names.ts';
 
 /** A node that carries a Gateway, or may take it over. */
@@ -105,7 +106,7 @@ export const gatewayPlacement: Derivation<Inputs, GatewayPlacement> = {
       reason ?? (hasWorking && node !== staying?.name && isImpaired(fitness) ? fitness.why : undefined);
     const group = inOrder.filter(({ linkDown }) => !linkDown).slice(0, replicas);
     const chosen = group.filter((node) => whyNot(node) === undefined).map(groupNode);
-    return {
+    return withoutSilentStandby(world, name, {
       chosen,
       doubtful: group.slice(chosen.length).map(groupNode),
       linkless: inOrder
@@ -122,9 +123,25 @@ export const gatewayPlacement: Derivation<Inputs, GatewayPlacement> = {
           : selected.some(({ uplinkMissing }) => uplinkMissing)
             ? 'UplinkMissing'
             : 'NoEligibleNode',
-    };
+    });
   },
 };
+
+/** The members of a Gateway's OVN group, in the order in which they take over. */
+export const membersOf = ({ chosen, doubtful, linkless }: GatewayPlacement): readonly GatewayNode[] => [
+  ...chosen,
+  ...doubtful,
+  ...linkless,
+];
+
+function withoutSilentStandby(world: World<Inputs>, gateway: string, placement: GatewayPlacement): GatewayPlacement {
+  const [active] = placement.chosen;
+  const name = silentStandby(world, gatewayExternalPortName(gateway), membersOf(placement));
+  if (!active || name === undefined) return placement;
+  const reason = `Node ${active.name} has lost its BFD session with it.`;
+  const down = [{ name, reason }, ...placement.down.filter((node) => node.name !== name)];
+  return { ...placement, chosen: [active], doubtful: [], linkless: [], down };
+}
 
 /** What a Gateway needs of its node. */
 export function dutyOf(world: World<Inputs>, { spec }: Inputs['Gateway']): Duty {

@@ -26,13 +26,13 @@ export class Fabric {
   readonly speakers: ReadonlyMap<Node, Speaker>;
   /** Nodes that claim Gateways, and are too busy to install their flows. */
   readonly withoutFlows = new Set<Node>();
-  readonly #overlay: Overlay;
+  readonly overlay: Overlay;
 
   constructor(seed: number) {
     const cluster = new Cluster(seed, { nodes: 4, southbound: true, probeMs: 4_000 });
     const overlay = new Overlay(cluster);
     this.cluster = cluster;
-    this.#overlay = overlay;
+    this.overlay = overlay;
     this.speakers = new Map(cluster.nodes.map((node) => [node, new Speaker(cluster.time, node.host)]));
     const has = ({ host }: Node, address: string) =>
       [...(host.root.links.get('ovn0')?.cidrs ?? [])].some((cidr) => cidr.startsWith(`${address}/`));
@@ -129,8 +129,8 @@ export class Fabric {
 
   #set(node: Node, what: NodeFault, isOn: boolean): void {
     const { name, host } = node;
-    if (what === 'tunnels cut') this.#overlay.cut[isOn ? 'add' : 'delete'](node);
-    if (what === 'switch hung') this.#overlay.hung[isOn ? 'add' : 'delete'](node);
+    if (what === 'tunnels cut') this.overlay.cut[isOn ? 'add' : 'delete'](node);
+    if (what === 'switch hung') this.overlay.hung[isOn ? 'add' : 'delete'](node);
     if (what === 'session down') this.speakers.get(node)!.isConnected = !isOn;
     if (what === 'cordon') this.put('Node', name, { spec: { unschedulable: isOn } });
     if (what === 'keys missing') {
@@ -159,7 +159,7 @@ export class Fabric {
 
   observe(): readonly Observation[] {
     const pods = this.cluster.nodes.at(-1)!;
-    const carrierOf = (port: string) => this.#overlay.carrierFor(pods, port);
+    const carrierOf = (port: string) => this.overlay.carrierFor(pods, port);
     const allHops = (prefix: string, works: (node: Node) => boolean) =>
       this.nextHops(prefix).length > 0 && this.nextHops(prefix).every(works);
     const vlan = carrierOf(gatewayExternalPortName('vlan')) !== undefined;
@@ -186,7 +186,7 @@ export class Fabric {
       seen(
         'BGPPeer',
         'fabric',
-        allHops(servicePrefix, (node) => this.#overlay.connects(node, pods)),
+        allHops(servicePrefix, (node) => this.overlay.connects(node, pods)),
       ),
       ...[
         seen('Gateway', 'routed', routed),
@@ -203,7 +203,7 @@ export class Fabric {
   }
 
   #settleLinks(): void {
-    for (const node of this.cluster.nodes.filter((each) => !this.#overlay.hung.has(each))) {
+    for (const node of this.cluster.nodes.filter((each) => !this.overlay.hung.has(each))) {
       const state = this.#reachesWest(node) ? 'up' : 'down';
       for (const { name, bfd_status: status } of linkTunnels(node))
         if ((status as ReadonlyMap<string, string>).get('state') !== state)

@@ -10,6 +10,8 @@ export class Overlay {
   readonly cut = new Set<Node>();
   /** Nodes whose ovs-vswitchd hangs. It forwards nothing, and the states of its BFD sessions stay as they were. */
   readonly hung = new Set<Node>();
+  /** The nodes with a port behind the routers (`HA_Chassis_Group.ref_chassis`). */
+  witnesses: readonly Node[];
   readonly #cluster: Cluster;
   readonly #bfdUp = new Map<Node, readonly Node[]>();
   /** The members of each router port's group, by falling priority. */
@@ -17,6 +19,7 @@ export class Overlay {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
+    this.witnesses = cluster.nodes;
     cluster.time.every(1_000, cluster.time.world, () => this.#settle());
   }
 
@@ -28,10 +31,10 @@ export class Overlay {
     return a === b || (passes(a, b) && passes(b, a));
   }
 
-  /** Where a node takes a port to be. A chassis without any BFD session takes itself for cut off, unless the group has one member. */
+  /** Where a node takes a port to be. A chassis without a BFD session to a member or a witness takes itself for cut off, unless the group has one member. */
   activeFor(node: Node, port: string): Node | undefined {
     const group = this.#groups.get(port) ?? [];
-    const up = this.#bfdUp.get(node) ?? [];
+    const up = (this.#bfdUp.get(node) ?? []).filter((each) => group.includes(each) || this.witnesses.includes(each));
     if (group.length === 1) return group[0];
     return up.length === 0 ? undefined : group.find((each) => each === node || up.includes(each));
   }
@@ -56,25 +59,49 @@ export class Overlay {
         .map((each) => northbound.rows('HA_Chassis').get(each)!)
         .sort((a, b) => Number(b.priority) - Number(a.priority))
         .flatMap((row) => nodes.filter((node) => node.setting('system-id') === row.chassis_name));
-      return group ? [[String(name), members] as const] : [];
+      return group ? [[String(name), members, group.name] as const] : [];
     });
-    this.#groups = new Map(ports);
-    for (const [port, members] of ports) {
+    this.#groups = new Map(ports.map(([port, members]) => [port, members]));
+    for (const [port, members, group] of ports) {
+      this.#listWitnesses(group);
       // Two chassis that both take themselves for the active one overwrite each other's claim.
       const claimants = members.filter((node) => this.activeFor(node, port) === node);
       this.#bind(`cr-${port}`, claimants[Math.floor(time.random() * claimants.length)]);
     }
   }
 
+  /** The UUID of a southbound row, which the operations create if it is missing. */
+  #uuidOf(table: string, column: string, value: unknown, create: readonly Json[]): string {
+    const southbound = this.#cluster.southbound!;
+    const find = () => [...southbound.rows(table)].find(([, row]) => row[column] === value)?.[0];
+    const results = find() === undefined ? southbound.transact(create) : [];
+    return find() ?? assert.fail(JSON.stringify(results));
+  }
+
+  #chassisOf(node: Node): string {
+    const name = node.setting('system-id');
+    return this.#uuidOf('Chassis', 'name', name, [
+      {
+        op: 'insert',
+        table: 'Encap',
+        'uuid-name': 'e',
+        row: { type: 'geneve', ip: node.host.address, chassis_name: name },
+      },
+      { op: 'insert', table: 'Chassis', row: { name, hostname: node.name, encaps: ['set', [['named-uuid', 'e']]] } },
+    ]);
+  }
+
+  #listWitnesses(name: unknown): void {
+    const table = 'HA_Chassis_Group';
+    this.#uuidOf(table, 'name', name, [{ op: 'insert', table, row: { name } }]);
+    const row = { ref_chassis: ['set', this.witnesses.map((node) => ['uuid', this.#chassisOf(node)])] };
+    this.#cluster.southbound!.transact([{ op: 'update', table, where: [['name', '==', name]], row }]);
+  }
+
   #bind(port: string, node: Node | undefined): void {
     const southbound = this.#cluster.southbound!;
-    const uuidOf = (table: string, column: string, value: unknown, more: () => readonly Json[]): string => {
-      const find = () => [...southbound.rows(table)].find(([, row]) => row[column] === value)?.[0];
-      const results = find() === undefined ? southbound.transact(more()) : [];
-      return find() ?? assert.fail(JSON.stringify(results));
-    };
     const key = southbound.rows('Port_Binding').size + 1;
-    const binding = uuidOf('Port_Binding', 'logical_port', port, () => [
+    const binding = this.#uuidOf('Port_Binding', 'logical_port', port, [
       { op: 'insert', table: 'Datapath_Binding', 'uuid-name': 'd', row: { tunnel_key: key } },
       {
         op: 'insert',
@@ -82,18 +109,7 @@ export class Overlay {
         row: { logical_port: port, type: 'chassisredirect', tunnel_key: key, datapath: ['named-uuid', 'd'] },
       },
     ]);
-    const name = node?.setting('system-id');
-    const chassis =
-      node &&
-      uuidOf('Chassis', 'name', name, () => [
-        {
-          op: 'insert',
-          table: 'Encap',
-          'uuid-name': 'e',
-          row: { type: 'geneve', ip: node.host.address, chassis_name: name },
-        },
-        { op: 'insert', table: 'Chassis', row: { name, hostname: node.name, encaps: ['set', [['named-uuid', 'e']]] } },
-      ]);
+    const chassis = node && this.#chassisOf(node);
     if ((southbound.rows('Port_Binding').get(binding)?.chassis ?? undefined) === chassis) return;
     const row = { chassis: ['set', chassis ? [['uuid', chassis]] : []] };
     southbound.transact([{ op: 'update', table: 'Port_Binding', where: [['_uuid', '==', ['uuid', binding]]], row }]);

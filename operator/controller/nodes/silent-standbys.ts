@@ -1,0 +1,126 @@
+/**
+ * Takes the standby node out of an OVN group of two when the active node has released its port. ovn-controller does that if it has no BFD session with
+ * another member or a witness (controller/ha-chassis.c), but the only member of a group needs none. docs/decisions/gateways.md has the reasons.
+ */
+import type { Inputs } from '../../../src/model/facts.ts';
+import { borderName, borderPortName, gatewayExternalPortName } from '../../../src/model/port-names.ts';
+import { gatewayRouterName } from '../../../src/northbound/names.ts';
+import type { OvsdbClient } from '../../../src/ovsdb/index.ts';
+import { equal } from '../../../src/store/equal.ts';
+import type { World } from '../../../src/store/store.ts';
+import { groupMembers } from '../../../src/topology/clusters/links.ts';
+import {
+  type GatewayNode,
+  gatewayPlacement,
+  membersOf,
+  nodeObstacle,
+  nodeOfChassis,
+} from '../../../src/topology/gateways/gateway-placement.ts';
+import { countsAsReady } from '../../../src/topology/health/fitness.ts';
+import { type Concern, Stage, type StageContext } from '../stage.ts';
+
+/** A BFD session that has failed for a moment is back within this time. */
+const RELEASED_MS = 3_000;
+/** The time that a changed group gets to establish its BFD session. */
+const NEW_GROUP_MS = 10_000;
+/** A group of one has no BFD, so nothing shows the standby's return. Kubernetes marks a dead node NotReady well within this time. */
+const LEFT_OUT_MS = 90_000;
+
+/** A kind whose objects have an OVN group. */
+interface GroupKind {
+  readonly kind: 'Gateway' | 'VpcPeering';
+  portName(name: string): string;
+  groupName(name: string): string;
+  members(world: World<Inputs>, name: string): readonly GatewayNode[];
+}
+
+const groupKinds: readonly GroupKind[] = [
+  {
+    kind: 'Gateway',
+    portName: gatewayExternalPortName,
+    groupName: gatewayRouterName,
+    members: (world, name) => membersOf(world.derive(gatewayPlacement, name)),
+  },
+  { kind: 'VpcPeering', portName: borderPortName, groupName: borderName, members: groupMembers },
+];
+
+interface Group {
+  readonly members: readonly string[];
+  /** `reduced`: its standby is left out. `replaced`: it was reduced, and has changed for another reason since. */
+  readonly state: 'normal' | 'released' | 'reduced' | 'replaced';
+}
+
+function groupOf(world: World<Inputs>, groups: GroupKind, name: string): Group {
+  const members = groups.members(world, name).map((node) => node.name);
+  const silent = world.get('SilentStandby', groups.portName(name));
+  if (silent) {
+    const isReduced = equal(members, [silent.active]) && nodeObstacle(world, silent.standby) === undefined;
+    return { members, state: isReduced ? 'reduced' : 'replaced' };
+  }
+  const isReleased = members.length === 2 && world.get('GatewayPort', groups.portName(name))?.isReleased;
+  return { members, state: isReleased && world.get('Database', 'southbound')?.connected ? 'released' : 'normal' };
+}
+
+/** A group with the times of its last changes, by `performance.now()`. */
+interface TimedGroup extends Group {
+  readonly membersSince: number;
+  readonly stateSince: number;
+}
+
+const timed = (group: Group, before: TimedGroup | undefined): TimedGroup => ({
+  ...group,
+  membersSince: before && equal(before.members, group.members) ? before.membersSince : performance.now(),
+  stateSince: before?.state === group.state ? before.stateSince : performance.now(),
+});
+
+function dueTime({ state, membersSince, stateSince }: TimedGroup): number {
+  if (state === 'released') return Math.max(stateSince + RELEASED_MS, membersSince + NEW_GROUP_MS);
+  return state === 'reduced' ? stateSince + LEFT_OUT_MS : stateSince;
+}
+
+/** The nodes that have a port behind a group's routers. They are read on demand, because a replica would grow with Gateways times nodes. */
+async function witnessesOf(southbound: OvsdbClient, world: World<Inputs>, group: string): Promise<readonly string[]> {
+  const [result] = await southbound.transact([
+    { op: 'select', table: 'HA_Chassis_Group', columns: ['ref_chassis'], where: [['name', '==', group]] },
+  ]);
+  const uuids = result?.rows?.[0]?.ref_chassis;
+  return [...(uuids instanceof Set ? uuids : [])]
+    .flatMap((uuid) => southbound.replica.table('Chassis').get(uuid) ?? [])
+    .flatMap(({ name }) => world.derive(nodeOfChassis, String(name)) ?? [])
+    .filter((node) => countsAsReady(world, world.get('Node', node)));
+}
+
+export function silentStandbysStage(context: StageContext, southbound: OvsdbClient): Stage {
+  const { feed, line, log, store } = context;
+  const stage = new Stage('silent standby nodes', context);
+  const concernOf = (groups: GroupKind): Concern<Group> => {
+    const known = new Map<string, TimedGroup>();
+    feed.listen({
+      remove(kind, name) {
+        if (kind === groups.kind && known.delete(name)) line.removeNow('SilentStandby', groups.portName(name));
+      },
+    });
+    return {
+      kind: groups.kind,
+      ask: (world, name) => groupOf(world, groups, name),
+      calls: () => true,
+      async act(name, group) {
+        known.set(name, timed(group, known.get(name)));
+        if (group.state === 'normal') return false;
+        const waitMs = dueTime(known.get(name)!) - performance.now();
+        if (waitMs > 0) return stage.again(groups.kind, name, Math.ceil(waitMs));
+        if (group.state !== 'released') return line.remove('SilentStandby', groups.portName(name));
+        const witnesses = await witnessesOf(southbound, store.world, groups.groupName(name));
+        if (!equal(group, groupOf(store.world, groups, name))) return false;
+        // With a witness, the active node is the one that is cut off, and the standby is about to take over.
+        if (witnesses.some((node) => !group.members.includes(node)))
+          return stage.again(groups.kind, name, NEW_GROUP_MS);
+        const [active = '', standby = ''] = group.members;
+        log.warn('a standby node does not answer BFD, and is left out for now', { kind: groups.kind, name, standby });
+        return line.put('SilentStandby', groups.portName(name), { active, standby });
+      },
+    };
+  };
+  for (const groups of groupKinds) stage.add(concernOf(groups));
+  return stage;
+}
