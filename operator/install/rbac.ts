@@ -84,7 +84,7 @@ export const controllerRules: readonly PolicyRule[] = [
   { ...discovery, verbs: [...read, 'create', 'delete', 'patch'] },
   // Which members they have, for whom addresses are kept.
   { apiGroups: ['apps'], resources: ['statefulsets'], verbs: read },
-  { apiGroups: ['kubevirt.io'], resources: ['virtualmachines'], verbs: read },
+  { apiGroups: ['kubevirt.io'], resources: ['virtualmachines', 'virtualmachineinstances'], verbs: read },
   // The admission policy `attachment-definitions` fixes their content.
   { apiGroups: [attachmentDefinitions.group], resources: [attachmentDefinitions.plural], verbs: [...read, 'create'] },
   { apiGroups: ['networking.k8s.io'], resources: ['networkpolicies'], verbs: read },

@@ -47,7 +47,7 @@ export function placeIn(
 }
 
 /** A MAC that begins with these octets. */
-function hashedMac(prefix: readonly string[], seed: string): string {
+export function hashedMac(prefix: readonly string[], seed: string): string {
   const digest = createHash('sha256')
     .update(seed)
     .digest()

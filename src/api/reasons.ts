@@ -1113,7 +1113,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['portWasUp'],
     meaning:
-      "The VirtualMachine's macAddress differs from the MAC address in its IP object, so the anti-spoofing check drops the guest's packets.",
+      "The MAC address of a virtual machine differs from the one in its IP object, so the anti-spoofing check drops the guest's packets.",
     cure: 'Give the VirtualMachine a macAddress that is not in use, and restart it. If you set spec.mac in the IP object, use the same value for macAddress.',
   },
   {

@@ -1,5 +1,4 @@
 /** Virtual machines on the command line. `vm/NAME` stands for the pod in which the guest runs at this moment. */
-import { v1Type } from '../../../src/kube/built-in.ts';
 import { claimedAddresses } from '../../../src/model/indexes.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { guestPodAmong } from '../../../src/topology/addressing/virtual-machines.ts';
@@ -8,7 +7,7 @@ import { type Api, unlessForbidden } from './api.ts';
 
 export const machineTypes = [
   { ...sources.VirtualMachine.type, shortNames: ['vm'] },
-  { ...v1Type('kubevirt.io', 'virtualmachineinstances', 'VirtualMachineInstance', true), shortNames: ['vmi'] },
+  { ...sources.VirtualMachineInstance.type, shortNames: ['vmi'] },
 ] as const;
 
 export const isMachine = (kind: string | undefined): boolean => machineTypes.some((each) => each.kind === kind);

@@ -5,10 +5,16 @@ import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, incomingPod, macOfIp, podKeyOf } from '../../topology/addressing/ip.ts';
-import { hasFixedMac, isMacFree, macToAdopt, requestedMac } from '../../topology/addressing/requested-macs.ts';
+import {
+  hasFixedMac,
+  isMacFree,
+  macToAdopt,
+  requestedMac,
+  requestFor,
+} from '../../topology/addressing/requested-macs.ts';
 import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 
-/** A port that is up, and drops what its virtual machine sends: KubeVirt gives the guest the MAC of its template. */
+/** A port that is up, and drops what its virtual machine sends because the guest has another MAC. */
 export function otherMac(world: World<Inputs>, ip: IPFacts): Verdict | undefined {
   const pod = ip.spec.target?.kind === 'VirtualMachine' ? world.get('Pod', podKeyOf(ip)) : undefined;
   const message = pod && mismatchMessage(world, ip, pod);
@@ -19,7 +25,8 @@ export function otherMac(world: World<Inputs>, ip: IPFacts): Verdict | undefined
 export function refusedMac(world: World<Inputs>, ip: IPFacts): Verdict | undefined {
   if (ip.spec.interface === mainInterface) return undefined;
   const pod = incomingPod(world, ip) ?? world.get('Pod', podKeyOf(ip));
-  const message = pod && macToAdopt(world, ip, pod) === undefined && mismatchMessage(world, ip, pod);
+  if (!pod || requestFor(world, pod, ip.attachment?.name)?.mac === undefined) return undefined;
+  const message = macToAdopt(world, ip, pod) === undefined && mismatchMessage(world, ip, pod);
   return message ? { status: 'False', reason: 'MACUnavailable', message } : undefined;
 }
 
@@ -37,6 +44,8 @@ function mismatchMessage(world: World<Inputs>, ip: IPFacts, pod: Inputs['Pod']):
       : `which is in use in Subnet ${spec.subnet}. Request another MAC`;
     return `Pod ${pod.meta.name} requests MAC ${wanted}, ${cause}, and create the pod again.`;
   }
+  if (spec.interface !== mainInterface && requestFor(world, pod, ip.attachment?.name)?.mac === undefined)
+    return `The guest of VirtualMachine ${spec.target.name} has kept MAC ${wanted}, and its port accepts only ${mac}. If this stays, restart the machine, which gives the guest the port's MAC.`;
   let fix = 'Restart the machine, which gives the guest and the port the new MAC.';
   if (hasFixedMac(ip)) fix = `Write the same MAC into spec.mac of IP ${meta.name}.`;
   if (!isFree) fix = `That macAddress is in use in Subnet ${spec.subnet}: choose another one, and restart the machine.`;

@@ -23,7 +23,7 @@ import {
   type ServiceObject,
   type ServiceType,
 } from './kubernetes-objects.ts';
-import { type MacRequest, macRequestsOf } from './multus.ts';
+import { type NetworkRequest, networkRequestsOf } from './multus.ts';
 import { type PoolAddressFacts, poolAddressFacts } from './pool-addresses.ts';
 import { type StatefulSetReference, statefulSetOf } from './stateful-sets.ts';
 import { type VirtualMachineReference, virtualMachineOf } from './virtual-machines.ts';
@@ -66,8 +66,8 @@ export interface PodFacts {
   readonly devices?: readonly string[];
   /** Its bandwidth annotations, only for the event that says that nothing honours them. */
   readonly bandwidth?: Readonly<Record<string, string>>;
-  /** The MACs that it requests from Multus; absent: none. */
-  readonly macRequests?: readonly MacRequest[];
+  /** The interfaces that it requests from Multus with a MAC or a name; absent: none. */
+  readonly networkRequests?: readonly NetworkRequest[];
   /** What made it. */
   readonly workload?: Workload;
   /** The StatefulSet that it is a member of. */
@@ -219,7 +219,7 @@ export function podFacts(pod: CoreObject): PodFacts {
   const all = [...containers, ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
   const statefulSet = statefulSetOf(pod.metadata);
   const virtualMachine = virtualMachineOf(pod);
-  const macRequests = macRequestsOf(pod.metadata);
+  const networkRequests = networkRequestsOf(pod.metadata);
   const workload = workloadOf(pod.metadata);
   const probePorts = probePortsOf(all);
   const ipv4 = podIPv4Of(pod);
@@ -250,7 +250,7 @@ export function podFacts(pod: CoreObject): PodFacts {
     ...(probePorts.length > 0 ? { probePorts } : {}),
     ...(devices.length > 0 ? { devices } : {}),
     ...(bandwidth ? { bandwidth } : {}),
-    ...(macRequests.length > 0 ? { macRequests } : {}),
+    ...(networkRequests.length > 0 ? { networkRequests } : {}),
     ...(workload ? { workload } : {}),
     ...(statefulSet ? { statefulSet } : {}),
     ...(virtualMachine ? { virtualMachine } : {}),

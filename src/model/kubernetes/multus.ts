@@ -1,4 +1,4 @@
-/** What is read of Multus: its NetworkAttachmentDefinitions, and the MACs that a pod's annotation requests for them. */
+/** What is read of Multus: its NetworkAttachmentDefinitions, and what a pod's annotation requests of them. */
 import type { ObjectMeta } from '../../api/index.ts';
 import { v1Type } from '../../kube/built-in.ts';
 import type { KubeObject } from '../../kube/resource.ts';
@@ -37,24 +37,28 @@ export function definitionFacts({ metadata, spec }: DefinitionObject): Definitio
   return { meta: metaOf(metadata), ...(type === 'subnetes' && typeof attachment === 'string' && { attachment }) };
 }
 
-/** A MAC that a pod requests for the interface of a NetworkAttachmentDefinition. */
-export interface MacRequest {
+/** A pod's request for the interface of a NetworkAttachmentDefinition. */
+export interface NetworkRequest {
   readonly namespace: string;
   readonly name: string;
-  readonly mac: string;
+  readonly mac?: string;
+  /** The name of the interface in the pod. */
+  readonly interface?: string;
 }
 
-/** A pod's requests. Only the annotation's JSON form can have any. KubeVirt writes the `macAddress` of an interface there. */
-export function macRequestsOf(
+/** The requests in the annotation's JSON form that name a MAC or an interface. KubeVirt always names the interface, and adds its `macAddress`. */
+export function networkRequestsOf(
   metadata: Pick<KubeObject['metadata'], 'namespace' | 'annotations'>,
-): readonly MacRequest[] {
+): readonly NetworkRequest[] {
   const entries = parseJson(metadata.annotations?.[networksAnnotation]);
   if (!Array.isArray(entries)) return [];
   return entries.map(fieldsOf).flatMap((entry) => {
     const { name } = entry;
     const namespace = entry.namespace || metadata.namespace;
     const mac = typeof entry.mac === 'string' ? unicastMac(entry.mac) : undefined;
-    return mac && typeof name === 'string' && typeof namespace === 'string' ? [{ namespace, name, mac }] : [];
+    const device = typeof entry.interface === 'string' ? entry.interface : undefined;
+    if (typeof name !== 'string' || typeof namespace !== 'string' || !(mac || device)) return [];
+    return [{ namespace, name, ...(mac && { mac }), ...(device && { interface: device }) }];
   });
 }
 

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../kube/resource.ts';
 import { hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
 import { bandwidthAnnotationsOf } from './bandwidth.ts';
 import { type Container, type CoreObject, hugePagesOf, isDevice, podCidrOf, podIPv4Of } from './kubernetes-objects.ts';
-import { macRequestsOf, networksAnnotation } from './multus.ts';
+import { networkRequestsOf, networksAnnotation } from './multus.ts';
 import { orphanFinalizer } from './stateful-sets.ts';
 import { type LauncherFields, launcherFieldsOf } from './virtual-machines.ts';
 
@@ -61,8 +61,8 @@ function slight(metadata: KubeObject['metadata'], ofLauncher: LauncherFields['an
   const mirror = metadata.annotations?.[mirrorMark];
   const annotations = mirror === undefined ? hybridAnnotationsOf(metadata.annotations) : { [mirrorMark]: mirror };
   const bandwidth = bandwidthAnnotationsOf(metadata.annotations);
-  const macs = macRequestsOf(metadata);
-  const networks = macs.length > 0 && { [networksAnnotation]: JSON.stringify(macs) };
+  const requests = networkRequestsOf(metadata);
+  const networks = requests.length > 0 && { [networksAnnotation]: JSON.stringify(requests) };
   const owners = metadata.ownerReferences?.filter(({ kind, controller }) => controller || keepers.has(kind)) ?? [];
   return {
     name,

@@ -135,22 +135,23 @@ interface MachineInterface {
   readonly binding?: { readonly name: string };
 }
 
+/** The spec of a VirtualMachineInstance, or of the template for one. */
+interface InstanceSpec {
+  readonly domain?: { readonly devices?: { readonly interfaces?: readonly MachineInterface[] } };
+  readonly networks?: readonly {
+    readonly name: string;
+    readonly pod?: object;
+    readonly multus?: { readonly default?: boolean };
+  }[];
+}
+
 /** A VirtualMachine as far as it is read: it has `running` or `runStrategy`. */
 interface VirtualMachineObject {
   readonly metadata: ObjectMeta;
   readonly spec?: {
     readonly running?: boolean;
     readonly runStrategy?: string;
-    readonly template?: {
-      readonly spec?: {
-        readonly domain?: { readonly devices?: { readonly interfaces?: readonly MachineInterface[] } };
-        readonly networks?: readonly {
-          readonly name: string;
-          readonly pod?: object;
-          readonly multus?: { readonly default?: boolean };
-        }[];
-      };
-    };
+    readonly template?: { readonly spec?: InstanceSpec };
   };
   readonly status?: {
     /** Whether it has an instance, also one that has ended. */
@@ -165,7 +166,7 @@ interface VirtualMachineObject {
 /** Facts of a VirtualMachine. */
 export function virtualMachineFacts(machine: VirtualMachineObject): VirtualMachineFacts {
   const { metadata } = machine;
-  const mac = mainMacOf(machine);
+  const mac = mainMacOf(machine.spec?.template?.spec);
   return {
     meta: metaOf(metadata),
     runs: runs(machine),
@@ -186,22 +187,29 @@ function runs({ spec = {}, status = {} }: VirtualMachineObject): boolean {
   return runStrategy !== undefined && runStrategy !== 'Halted' && status.created === true && !isStopped;
 }
 
-/** The MAC with which a guest sends through eth0 of its pod, if the template names one. */
-export function mainMacOf({ spec }: Pick<VirtualMachineObject, 'spec'>): string | undefined {
-  const { domain, networks = [] } = spec?.template?.spec ?? {};
-  const main = networks.find(({ pod, multus }) => pod ?? multus?.default);
-  const found = domain?.devices?.interfaces?.find(({ name }) => name === main?.name);
-  if (!found || found.masquerade || found.passtBinding || found.binding?.name === 'passt') return undefined;
-  return unicastMac(found.macAddress ?? '');
+/** The interface of this name, if the guest's frames leave the pod with the guest's own MAC. */
+function bridgedInterface(spec: InstanceSpec | undefined, name: string | undefined): MachineInterface | undefined {
+  const found = spec?.domain?.devices?.interfaces?.find((each) => each.name === name);
+  return found?.masquerade || found?.passtBinding || found?.binding?.name === 'passt' ? undefined : found;
 }
+
+/** The MAC with which a guest sends through eth0 of its pod, if the spec names one. */
+function mainMacOf(spec: InstanceSpec | undefined): string | undefined {
+  const main = spec?.networks?.find(({ pod, multus }) => pod ?? multus?.default);
+  return unicastMac(bridgedInterface(spec, main?.name)?.macAddress ?? '');
+}
+
+const trimmedSpec = ({ domain, networks }: InstanceSpec = {}): object => ({
+  domain: { devices: { interfaces: domain?.devices?.interfaces } },
+  networks,
+});
 
 /** Keeps of a VirtualMachine what its facts are made of, and its identity and version. */
 export function trimmedMachine(object: KubeObject): KubeObject {
   const { apiVersion, kind, metadata, spec, status = {} } = object as KubeObject & VirtualMachineObject;
   const { name, namespace, uid, resourceVersion, generation, creationTimestamp, deletionTimestamp } = metadata;
   const finalizers = metadata.finalizers?.filter((each) => each === orphanFinalizer);
-  const { domain, networks } = spec?.template?.spec ?? {};
-  const template = { spec: { domain: { devices: { interfaces: domain?.devices?.interfaces } }, networks } };
+  const template = { spec: trimmedSpec(spec?.template?.spec) };
   const { created, printableStatus, runStrategy, stateChangeRequests } = status;
   return {
     apiVersion,
@@ -209,5 +217,48 @@ export function trimmedMachine(object: KubeObject): KubeObject {
     metadata: { name, namespace, uid, resourceVersion, generation, creationTimestamp, deletionTimestamp, finalizers },
     spec: { running: spec?.running, runStrategy: spec?.runStrategy, template },
     status: { created, printableStatus, runStrategy, stateChangeRequests },
+  } as KubeObject;
+}
+
+/** A VirtualMachineInstance, which is one run of a machine. */
+export interface InstanceFacts {
+  readonly uid: string;
+  /** The `macAddress` with which the guest sends through eth0 of its pod. */
+  readonly mac: string | undefined;
+  /** The MACs that the running guest has, each with the name of its interface in the pod. */
+  readonly interfaces: readonly { readonly name: string; readonly mac: string }[];
+}
+
+interface InstanceObject {
+  readonly metadata: ObjectMeta;
+  readonly spec?: InstanceSpec;
+  readonly status?: {
+    /** An entry without a name is a device that only the guest's own agent reports. */
+    readonly interfaces?: readonly {
+      readonly name?: string;
+      readonly podInterfaceName?: string;
+      readonly mac?: string;
+    }[];
+  };
+}
+
+export function instanceFacts({ metadata, spec, status }: InstanceObject): InstanceFacts {
+  const interfaces = (status?.interfaces ?? []).flatMap((each) => {
+    const mac = bridgedInterface(spec, each.name) && unicastMac(each.mac ?? '');
+    return mac && each.podInterfaceName ? [{ name: each.podInterfaceName, mac }] : [];
+  });
+  return { uid: metadata.uid, mac: mainMacOf(spec), interfaces };
+}
+
+/** Keeps of a VirtualMachineInstance what its facts are made of, and its identity and version. */
+export function trimmedInstance(object: KubeObject): KubeObject {
+  const { apiVersion, kind, metadata, spec, status } = object as KubeObject & InstanceObject;
+  const { name, namespace, uid, resourceVersion } = metadata;
+  return {
+    apiVersion,
+    kind,
+    metadata: { name, namespace, uid, resourceVersion },
+    spec: trimmedSpec(spec),
+    status: { interfaces: status?.interfaces },
   } as KubeObject;
 }

@@ -16,7 +16,6 @@ import { policyFindings } from './cluster-policy-findings.ts';
 import { conditionFindings, firstCauses } from './condition-findings.ts';
 import { defaultSubnetLabelFindings } from './default-subnet-label.ts';
 import { fieldFindings, type LintFinding } from './field-findings.ts';
-import { instanceFindings } from './instance-findings.ts';
 import { nearMisses } from './near-misses.ts';
 import { policySlips } from './policy-slips.ts';
 import { roleFindings } from './role-findings.ts';
@@ -118,7 +117,6 @@ function conflicts(
       ...defaultSubnetLabelFindings(simulation.world, object),
       ...wrongHostFindings(simulation.world, object),
       ...policySlips(simulation.world, object),
-      ...instanceFindings(simulation.world, object),
       ...sizeFindings(simulation.world, object),
     ].map(({ field, ...finding }) => ({
       severity: 'warning' as const,

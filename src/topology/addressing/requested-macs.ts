@@ -1,9 +1,37 @@
-/** The MACs that workloads choose themselves: `macAddress` in a VirtualMachine, and `mac` in a pod's annotation for Multus. */
+/** The MACs that workloads choose themselves: `macAddress` of a virtual machine, the MAC of a running guest, and `mac` in a pod's annotation for Multus. */
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { ipsByMac } from '../../model/indexes.ts';
+import { claimedMac, ipsByMac } from '../../model/indexes.ts';
+import type { NetworkRequest } from '../../model/kubernetes/multus.ts';
 import type { World } from '../../store/store.ts';
 import { subnetNetwork } from '../subnets/subnets.ts';
+
+/** The VirtualMachineInstance that a pod runs. Its watch may lag behind that of the pod. */
+export function instanceOf(
+  world: World<Inputs>,
+  { meta, virtualMachine }: Inputs['Pod'],
+): Inputs['VirtualMachineInstance'] | undefined {
+  const instance = virtualMachine && world.get('VirtualMachineInstance', `${meta.namespace}/${virtualMachine.name}`);
+  return instance?.uid === virtualMachine?.uid ? instance : undefined;
+}
+
+/** A pod's request for the interface of a NetworkAttachment. */
+export function requestFor(
+  world: World<Inputs>,
+  { networkRequests }: Inputs['Pod'],
+  attachment: string | undefined,
+): NetworkRequest | undefined {
+  if (attachment === undefined) return undefined;
+  return networkRequests?.find(({ namespace, name }) => {
+    const definition = world.get('NetworkAttachmentDefinition', `${namespace}/${name}`);
+    // A definition that the controller has yet to write will have the NetworkAttachment's name.
+    return (definition ? definition.attachment : name) === attachment;
+  });
+}
+
+/** A running guest keeps its MAC when KubeVirt connects the interface to another network. */
+const macOfRequest = (world: World<Inputs>, pod: Inputs['Pod'], request: NetworkRequest): string | undefined =>
+  request.mac ?? instanceOf(world, pod)?.interfaces.find(({ name }) => name === request.interface)?.mac;
 
 /**
  * The MAC that a pod wants on an interface; `undefined` if any will do.
@@ -11,18 +39,25 @@ import { subnetNetwork } from '../subnets/subnets.ts';
  */
 export function requestedMac(
   world: World<Inputs>,
-  { meta, virtualMachine, macRequests = [] }: Inputs['Pod'],
+  pod: Inputs['Pod'],
   networkInterface: string,
   attachment: string | undefined,
 ): string | undefined {
+  const { meta, virtualMachine } = pod;
   if (networkInterface === mainInterface)
-    return virtualMachine && world.get('VirtualMachine', `${meta.namespace}/${virtualMachine.name}`)?.mac;
-  if (attachment === undefined) return undefined;
-  return macRequests.find(({ namespace, name }) => {
-    const definition = world.get('NetworkAttachmentDefinition', `${namespace}/${name}`);
-    // A definition that the controller has yet to write will have the NetworkAttachment's name.
-    return (definition ? definition.attachment : name) === attachment;
-  })?.mac;
+    return (
+      virtualMachine &&
+      (instanceOf(world, pod) ?? world.get('VirtualMachine', `${meta.namespace}/${virtualMachine.name}`))?.mac
+    );
+  const request = requestFor(world, pod, attachment);
+  return request && macOfRequest(world, pod, request);
+}
+
+/** Whether a guest has taken the MAC of an IP along to another network. */
+export function isMacTakenAlong(world: World<Inputs>, ip: IPFacts, pod: Inputs['Pod']): boolean {
+  const mac = claimedMac(ip);
+  if (mac === undefined || !pod.virtualMachine?.incoming || requestFor(world, pod, ip.attachment?.name)) return false;
+  return pod.networkRequests?.some((request) => macOfRequest(world, pod, request) === mac) === true;
 }
 
 /** Whether neither an IP nor the router of a Subnet has a MAC. */

@@ -23,6 +23,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { podKeyOf, portOf } from '../addressing/ip.ts';
 import { ipFinding } from '../addressing/ip-findings.ts';
 import { ipReferences } from '../addressing/ip-references.ts';
+import { requestFor } from '../addressing/requested-macs.ts';
 
 /** The most additional interfaces of one pod. */
 const MOST_INTERFACES = 8;
@@ -147,6 +148,14 @@ export function isUnrequested(world: World<Inputs>, ip: IPFacts): boolean {
   }
   const connected = pod && interfacesOfPod(world, pod);
   return connected !== undefined && !connected.includes(ip.spec.interface);
+}
+
+/** Whether a virtual machine no longer asks for an interface on request, after a hot-unplug or a change of its `networkName`. */
+export function isUnplugged(world: World<Inputs>, ip: IPFacts): boolean {
+  const pod = ip.spec.target?.kind === 'VirtualMachine' ? world.get('Pod', podKeyOf(ip)) : undefined;
+  if (!pod || !isUnrequested(world, ip) || requestFor(world, pod, ip.attachment?.name)) return false;
+  const attachment = world.get('NetworkAttachment', `${ip.meta.namespace}/${ip.attachment?.name}`);
+  return !attachment || isOnRequest(attachment);
 }
 
 /**

@@ -1,5 +1,6 @@
 /** The IP of a virtual machine: found by the machine's name, moved with it, and kept as long as the machine needs it. */
 import assert from 'node:assert/strict';
+import { nextGuestMac } from '../../../src/allocation/guest-macs.ts';
 import { ipStep } from '../../../src/allocation/lifecycle.ts';
 import { podNeed } from '../../../src/allocation/need.ts';
 import { newIP } from '../../../src/allocation/new-ip.ts';
@@ -9,7 +10,7 @@ import { sourcePodOf } from '../../../src/kinds/ip/migration-probes.ts';
 import { report } from '../../../src/kinds/ip/report.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
 import { trimmed } from '../../../src/model/kubernetes/trim.ts';
-import { trimmedMachine } from '../../../src/model/kubernetes/virtual-machines.ts';
+import { trimmedInstance, trimmedMachine } from '../../../src/model/kubernetes/virtual-machines.ts';
 import { parseAddress } from '../../../src/net/address.ts';
 import { macToAdopt, requestedMac } from '../../../src/topology/addressing/requested-macs.ts';
 import {
@@ -289,6 +290,63 @@ describe('the IP of a virtual machine', () => {
     assert.match(ready(vm, first, holder), /^MACUnavailable/, 'also once eth0 is connected');
     assert.match(ready(vm), /^WaitingForPort/, "a machine's IP is about to take a free MAC");
     assert.match(ready(pod), /^MACUnavailable: .* already has 0a:58/);
+  });
+
+  const guestMac = '02:00:00:00:00:01';
+  const instance = (uid: string, macAddress?: string): AnyObject => {
+    const interfaces = [
+      { name: 'default', bridge: {}, macAddress },
+      { name: 'side', bridge: {} },
+    ];
+    const spec = { domain: { devices: { interfaces } }, networks: [{ name: 'default', pod: {} }] };
+    const status = { interfaces: [{ name: 'side', podInterfaceName: 'pod1', mac: guestMac }] };
+    const whole = object({
+      kind: 'VirtualMachineInstance',
+      metadata: { name: 'm', namespace: 't', uid },
+      spec,
+      status,
+    });
+    return trimmedInstance(whole as never) as AnyObject;
+  };
+
+  it('takes the macAddress of its running instance, and not that of an edited VirtualMachine', () => {
+    const next = (...objects: readonly AnyObject[]) =>
+      nextGuestMac(storeOf([...small, launcher('p1', 'n1', 'i1'), ip(onFirst), ...objects]).world, 't/m');
+    assert.equal(next(instance('i1', guestMac)), guestMac);
+    assert.equal(next(instance('earlier', guestMac)), undefined);
+    assert.equal(next(withMac({ bridge: {} })), undefined);
+    assert.equal(next(withMac({ bridge: {} }), instance('i1')), undefined);
+  });
+
+  it('follows a running guest into another network', () => {
+    const asking = (name: string) => ({
+      annotations: { 'k8s.v1.cni.cncf.io/networks': JSON.stringify([{ name, interface: 'pod1' }]) },
+    });
+    const pods = [
+      launcher('p1', 'n1', 'i1', asking('old')),
+      launcher('p2', 'n2', 'i1', { ...incoming, ...asking('new') }),
+    ].map((pod) => trimmed(pod as never) as AnyObject);
+    const conditions = [{ type: 'Ready', status: 'True', reason: 'PortUp' }];
+    const state = (bound: object, target: object) => {
+      const side = (name: string, spec: object) =>
+        withSpec(ip({ ...bound, attachment: { name }, conditions }, { ...kept, name }), { interface: name, ...spec });
+      const ips = [ip({ ...bound }), side('old', { addresses: ['10.1.0.7'], mac: guestMac }), side('new', target)];
+      const store = storeOf([...small, subnet('next', 'a', ['10.2.0.0/24']), ...pods, instance('i1'), ...ips]);
+      store.put('Port', bound === onFirst ? 't.old' : 't.new', { up: true, addresses: [] });
+      return ['t/old', 't/new'].map((key) => {
+        store.put('Programming', `IP/${key}`, { state: 'programmed' } as Inputs['Programming']);
+        return { mac: nextGuestMac(store.world, key), ready: report(store.world, key)?.verdicts.Ready?.reason };
+      });
+    };
+    const moving = state(onFirst, { subnet: 'next', addresses: ['10.2.0.8'] });
+    assert.deepEqual(
+      moving.map(({ mac }) => mac),
+      [undefined, guestMac],
+    );
+    const [old, inSameSubnet] = state({ uid: 'uid-of-t-p2', node: 'n2', pod: 'p2' }, { addresses: ['10.1.0.8'] });
+    assert.equal(old?.ready, 'NotRequested');
+    assert.match(old?.mac ?? '', /^0e:/, 'the old IP frees the MAC');
+    assert.deepEqual(inSameSubnet, { mac: undefined, ready: 'MACMismatch' });
   });
 
   it('causes a warning if a stop would release it', () => {

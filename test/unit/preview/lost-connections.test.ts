@@ -160,16 +160,10 @@ describe('lint', () => {
     }
   });
 
-  it('finds a MAC address that only a VirtualMachineInstance has', () => {
+  it('accepts a MAC address that only a VirtualMachineInstance has', () => {
     const instance = `{apiVersion: kubevirt.io/v1, kind: VirtualMachineInstance, metadata: {name: old, namespace: shop}, spec: {
       networks: [{name: main, pod: {}}], domain: {devices: {interfaces: [{name: main, bridge: {}, macAddress: "02:00:00:00:00:0A"}]}}}}`;
-    const ip = own(
-      'IP',
-      'old, namespace: shop',
-      'subnet: db, mac: "02:00:00:00:00:0a", target: {kind: VirtualMachine, name: old}',
-    );
-    assert.deepEqual(linted({ instance }), ['UnknownMAC VirtualMachineInstance/shop/old']);
-    assert.deepEqual(linted({ instance, ip }), []);
+    assert.deepEqual(linted({ instance }), []);
     assert.deepEqual(linted({ instance: instance.replace('[{name: main, pod: {}}]', 'main') }), []);
   });
 });

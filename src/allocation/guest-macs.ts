@@ -1,0 +1,29 @@
+/** Decides when the IP of a running virtual machine changes its MAC. */
+import { mainInterface } from '../model/addressing/pod-ip.ts';
+import type { Inputs } from '../model/facts.ts';
+import { claimedMac } from '../model/indexes.ts';
+import type { World } from '../store/store.ts';
+import { incomingPod, podKeyOf } from '../topology/addressing/ip.ts';
+import {
+  hasFixedMac,
+  instanceOf,
+  isMacFree,
+  isMacTakenAlong,
+  macToAdopt,
+} from '../topology/addressing/requested-macs.ts';
+import { isUnplugged } from '../topology/attachments/attachments.ts';
+import { hashedMac } from './new-ip.ts';
+
+/** The MAC that a machine's IP needs; `undefined` if it keeps its present one. */
+export function nextGuestMac(world: World<Inputs>, key: string): string | undefined {
+  const ip = world.get('IP', key);
+  if (!ip?.bound || hasFixedMac(ip)) return undefined;
+  const incoming = incomingPod(world, ip);
+  const pod = incoming ?? world.get('Pod', podKeyOf(ip));
+  // A running guest ignores an edit of its VirtualMachine, so only its instance can change the MAC of eth0.
+  if (!pod || (ip.spec.interface === mainInterface && !instanceOf(world, pod))) return undefined;
+  if (incoming || !isMacTakenAlong(world, ip, pod) || !isUnplugged(world, ip)) return macToAdopt(world, ip, pod);
+  // The guest's new IP may be in the same Subnet, and the guest may later get both interfaces.
+  const mac = hashedMac(['0e'], `${ip.meta.uid} ${claimedMac(ip)}`);
+  return isMacFree(world, ip.spec.subnet, mac) ? mac : undefined;
+}
