@@ -521,7 +521,7 @@ spec:
                           maximum: 31536000
                         dnsServers:
                           type: array
-                          description: The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
+                          description: The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets the DNS servers of its pod, according to its dnsPolicy and dnsConfig.
                           maxItems: 4
                           items:
                             type: string

@@ -1,6 +1,7 @@
 /** What an agent needs to know of its node and of its surroundings. */
 
 import type { Registry } from 'prom-client';
+import type { NodeNetworkResolver } from '../../src/api/index.ts';
 import type { KubeClient, KubeConnection } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { Role } from '../../src/model/role.ts';
@@ -22,6 +23,8 @@ export type AgentOptions = {
   readonly southbound: readonly string[] | undefined;
   /** Where the plugin finds the agent. */
   readonly cniSocket: string;
+  /** The DNS settings that pods inherit from the node. */
+  readonly resolver?: NodeNetworkResolver | undefined;
   /** Where the container runtime looks for network configurations. */
   readonly cniConfDirectory: string;
   /** Where it looks for CNI plugins. */

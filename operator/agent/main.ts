@@ -1,9 +1,11 @@
 /** The agent program: flags, parts, start, stop. One per node. */
 
+import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import packageFile from '../../package.json' with { type: 'json' };
 import { KubeClient, loadConnection } from '../../src/kube/index.ts';
 import { roleHas } from '../../src/model/role.ts';
+import { parseResolver } from '../../src/node/names/resolver.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags, readRole } from '../process/index.ts';
 import { metricsTokenVariable } from '../process/metrics-access.ts';
 import { Agent } from './agent.ts';
@@ -12,6 +14,7 @@ import { hasBecomeForeign } from './beside/departure.ts';
 import { leaveLists } from './beside/removal.ts';
 import { awaitOwnRole } from './beside/role-check.ts';
 import { agentFlags } from './flags.ts';
+import { ignoreMissing } from './host/sysctl.ts';
 import { claimStoredState } from './stored-state.ts';
 
 const { values } = readFlags('agent', agentFlags);
@@ -67,6 +70,8 @@ const agent = new Agent({
   ovs: values.ovs,
   southbound: values.southbound?.split(',').filter((part) => part !== ''),
   cniSocket,
+  // The agent's pod has `dnsPolicy: Default`, so this is a copy of the kubelet's file.
+  resolver: parseResolver((await readFile('/etc/resolv.conf', 'utf8').catch(ignoreMissing)) ?? ''),
   cniConfDirectory: values['cni-conf-dir'],
   cniBinDirectory: values['cni-bin-dir'],
   plugin: values.plugin === undefined ? undefined : { source: values.plugin, folder: values['cni-bin-dir'] },

@@ -214,7 +214,7 @@ export interface SubnetDhcpProps {
    */
   readonly leaseSeconds?: number;
   /**
-   * The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
+   * The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets the DNS servers of its pod, according to its dnsPolicy and dnsConfig.
    */
   readonly dnsServers?: readonly string[];
   /**

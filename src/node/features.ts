@@ -18,6 +18,7 @@ import { tunnelProbesHealth } from './join-network/tunnel-probes.ts';
 import { kernelHealth } from './kernel-features.ts';
 import { mirrorsHealth } from './mirrors/health.ts';
 import { dnsCacheHealth } from './names/dns-cache.ts';
+import { resolverReport } from './names/resolver.ts';
 import { probeSteeringHealth } from './node-links/probe-steering.ts';
 import { dropInHealth } from './pods/beside.ts';
 import { chainedPluginsHealth } from './pods/chained-plugins.ts';
@@ -44,6 +45,7 @@ export const nodeFeatures: readonly NodeFeature[] = [
   mirrorsHealth,
   qosHealth,
   dnsCacheHealth,
+  resolverReport,
   probeSteeringHealth,
   sharedLimitsHealth,
   chainedPluginsHealth,

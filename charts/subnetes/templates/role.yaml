@@ -259,6 +259,7 @@ rules:
       - kubevirt.io
     resources:
       - virtualmachines
+      - virtualmachineinstances
     verbs:
       - get
       - list
@@ -672,6 +673,7 @@ rules:
       - kubevirt.io
     resources:
       - virtualmachines
+      - virtualmachineinstances
     verbs:
       - get
       - list

@@ -3275,7 +3275,7 @@ spec:
                       maximum: 31536000
                     dnsServers:
                       type: array
-                      description: The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
+                      description: The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets the DNS servers of its pod, according to its dnsPolicy and dnsConfig.
                       maxItems: 4
                       items:
                         type: string
@@ -4267,7 +4267,7 @@ spec:
                           maximum: 31536000
                         dnsServers:
                           type: array
-                          description: The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
+                          description: The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets the DNS servers of its pod, according to its dnsPolicy and dnsConfig.
                           maxItems: 4
                           items:
                             type: string
@@ -11610,6 +11610,31 @@ spec:
                     description: An IPv4 or IPv6 address.
                     maxLength: 39
                   x-kubernetes-list-type: atomic
+                resolver:
+                  type: object
+                  description: The DNS settings that pods inherit from this node, as they were when the agent's pod started. OVN sends them to virtual machines by DHCP.
+                  properties:
+                    dnsServers:
+                      type: array
+                      description: The node's DNS servers, without loopback addresses.
+                      maxItems: 3
+                      items:
+                        type: string
+                        description: An IPv4 or IPv6 address.
+                        maxLength: 45
+                      x-kubernetes-list-type: atomic
+                    searchDomains:
+                      type: array
+                      description: The node's DNS search domains.
+                      maxItems: 32
+                      items:
+                        type: string
+                        description: A domain name.
+                        maxLength: 253
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - dnsServers
+                    - searchDomains
                 hostNetworks:
                   type: array
                   description: The networks and addresses that the node itself uses. If a Vpc is connected to the nodes (nodeAttachment), the Vpc's Subnets must not overlap any entry of this list. Agents of older releases do not report this field.

@@ -1084,7 +1084,7 @@ export interface SubnetDhcp {
    */
   readonly leaseSeconds: number;
   /**
-   * The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
+   * The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets the DNS servers of its pod, according to its dnsPolicy and dnsConfig.
    */
   readonly dnsServers?: readonly string[];
   /**
@@ -3456,6 +3456,10 @@ export interface NodeNetworkStatus {
    */
   readonly dnsCacheAddresses?: readonly string[];
   /**
+   * The DNS settings that pods inherit from this node, as they were when the agent's pod started. OVN sends them to virtual machines by DHCP.
+   */
+  readonly resolver?: NodeNetworkResolver;
+  /**
    * The networks and addresses that the node itself uses. If a Vpc is connected to the nodes (nodeAttachment), the Vpc's Subnets must not overlap any entry of this list. Agents of older releases do not report this field.
    */
   readonly hostNetworks?: readonly NodeNetworkHostNetwork[];
@@ -3707,6 +3711,20 @@ export interface NodeNetworkForeignAddress {
    * When the node discovered that another host uses the address.
    */
   readonly seenAt?: string;
+}
+
+/**
+ * The DNS settings that pods inherit from this node, as they were when the agent's pod started. OVN sends them to virtual machines by DHCP.
+ */
+export interface NodeNetworkResolver {
+  /**
+   * The node's DNS servers, without loopback addresses.
+   */
+  readonly dnsServers: readonly string[];
+  /**
+   * The node's DNS search domains.
+   */
+  readonly searchDomains: readonly string[];
 }
 
 /**

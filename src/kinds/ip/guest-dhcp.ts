@@ -2,15 +2,16 @@
  * The DHCP options of one interface of a virtual machine. KubeVirt's own DHCP server passes on the pod's resolv.conf, host name and routes. With
  * the bridge binding either server may answer first, so OVN says the same.
  */
+import type { NodeNetworkResolver } from '../../api/index.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import type { PodDns } from '../../model/kubernetes/kubernetes-objects.ts';
-import { type Family, formatAddress } from '../../net/address.ts';
+import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { dhcpOptions, optionLimit, quoted, routesOption } from '../../northbound/dhcp.ts';
 import { map, type Northbound, row } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
-import type { World } from '../../store/store.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { presentPodKey } from '../../topology/addressing/ip.ts';
 import { rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
 import { throughTunnels } from '../../topology/encryption/state.ts';
@@ -31,8 +32,9 @@ export function guestDhcpRows(
   const machine = network.dhcp && ip.bound && world.get('Pod', presentPodKey(world, ip))?.virtualMachine;
   if (!machine || vpc === undefined) return undefined;
   const { dhcp } = world.get('Subnet', name)!.spec;
-  const dnsServers = dhcp.dnsServers ?? nameserversOf(world, machine.dns);
-  const searchDomains = dhcp.searchDomains ?? searchDomainsOf(world, ip.meta.namespace, machine.dns);
+  const ofNode = world.derive(resolverOfNode, ip.bound?.node ?? '');
+  const dnsServers = dhcp.dnsServers ?? nameserversOf(world, machine.dns, ofNode);
+  const searchDomains = dhcp.searchDomains ?? searchDomainsOf(world, ip.meta.namespace, machine.dns, ofNode);
   const port = world.derive(physicalRouterPort, name);
   const physical = port && { ...port, ranges: rangesIntoVpc(world, vpc, name) };
   const advertised = physical ? network : { ...network, mtu: throughTunnels(world, network.mtu) };
@@ -54,24 +56,43 @@ export function guestDhcpRows(
   );
 }
 
+/** A derivation of its own, so that a node's other reports do not concern its machines. A node can write any text there. */
+const resolverOfNode: Derivation<Inputs, NodeNetworkResolver> = {
+  name: 'resolverOfNode',
+  compute(world, node) {
+    const { dnsServers = [], searchDomains = [] } = world.get('NodeNetwork', node)?.resolver ?? {};
+    return { dnsServers: dnsServers.flatMap((text) => parseAddress(text) ?? []).map(formatAddress), searchDomains };
+  },
+};
+
 const usesClusterDns = ({ dnsPolicy = 'ClusterFirst' }: PodDns): boolean => dnsPolicy.startsWith('ClusterFirst');
 
-function nameserversOf(world: World<Inputs>, dns: PodDns): readonly string[] {
+function nameserversOf(world: World<Inputs>, dns: PodDns, ofNode: NodeNetworkResolver): readonly string[] {
   const ofCluster = usesClusterDns(dns) ? world.get('Service', dnsService(world))?.clusterIPs : undefined;
-  return [...new Set([...(ofCluster ?? []), ...(dns.dnsConfig?.nameservers ?? [])])];
+  const inherited = dns.dnsPolicy === 'Default' ? ofNode.dnsServers : [];
+  return [...new Set([...(ofCluster ?? []), ...inherited, ...(dns.dnsConfig?.nameservers ?? [])])];
 }
 
 /** As many of the pod's search domains as the option can hold. KubeVirt puts that of a subdomain first. */
-function searchDomainsOf(world: World<Inputs>, namespace: string, dns: PodDns): readonly string[] {
+function searchDomainsOf(
+  world: World<Inputs>,
+  namespace: string,
+  dns: PodDns,
+  ofNode: NodeNetworkResolver,
+): readonly string[] {
   const cluster = configOf(world)?.spec.dns?.clusterDomain ?? 'cluster.local';
   const own = `${namespace}.svc.${cluster}`;
   const ofCluster = [...(dns.subdomain ? [`${dns.subdomain}.${own}`] : []), own, `svc.${cluster}`, cluster];
   const ofPod = (dns.dnsConfig?.searches ?? []).map((domain) => domain.replace(/\.$/, ''));
+  const first = usesClusterDns(dns) ? ofCluster : [];
+  const inherited = dns.dnsPolicy === 'None' ? [] : ofNode.searchDomains;
   let size = 0;
-  return [...new Set([...(usesClusterDns(dns) ? ofCluster : []), ...ofPod])].filter((domain) => {
+  // The node's domains come before those of `dnsConfig`, but must not take their room.
+  const fitting = [...new Set([...first, ...ofPod, ...inherited])].filter((domain) => {
     size += domain.length + 2;
     return size <= optionLimit;
   });
+  return [...new Set([...first, ...inherited, ...ofPod])].filter((domain) => fitting.includes(domain));
 }
 
 /** An additional interface has only the routes of its NetworkAttachment, and thus no default route unless that asks for one. */

@@ -12,6 +12,7 @@ import type { Inputs } from '../../../src/model/facts.ts';
 import { trimmed } from '../../../src/model/kubernetes/trim.ts';
 import { trimmedInstance, trimmedMachine } from '../../../src/model/kubernetes/virtual-machines.ts';
 import { parseAddress } from '../../../src/net/address.ts';
+import { parseResolver } from '../../../src/node/names/resolver.ts';
 import { macToAdopt, requestedMac } from '../../../src/topology/addressing/requested-macs.ts';
 import {
   guestPodAmong,
@@ -379,16 +380,24 @@ describe('the IP of a virtual machine', () => {
       metadata: { name: 'kube-dns', namespace: 'kube-system' },
       spec: { clusterIPs: ['10.96.0.10'], ports: [{ port: 53 }] },
     });
-    const told = (ofPod: object, dhcp: object = {}) => {
+    const told = (ofPod: object, dhcp: object = {}, resolvConf = '') => {
+      const status = { resolver: parseResolver(resolvConf) };
+      const n1 = object({ kind: 'NodeNetwork', metadata: { name: 'n1' }, spec: {}, status });
       const pod = trimmed(withSpec(launcher('p1', 'n1', 'i1'), ofPod) as never) as AnyObject;
       const web = subnet('web', 'a', ['10.1.0.0/24'], { namespaceSelector: {}, dhcp: { mode: 'Enabled', ...dhcp } });
-      const { rows } = translate(storeOf([...small, web, dns, pod, ip(onFirst)]), 'IP', 't/m').output;
+      const { rows } = translate(storeOf([...small, web, dns, n1, pod, ip(onFirst)]), 'IP', 't/m').output;
       const options = rows.find(({ table }) => table === 'DHCP_Options')!.columns.options as Map<string, string>;
       return `${options.get('dns_server')} ${options.get('domain_search_list')}`;
     };
     assert.equal(told({}), '{10.96.0.10} "t.svc.cluster.local,svc.cluster.local,cluster.local"');
     const dnsConfig = { nameservers: ['192.0.2.53'], searches: ['example.org.', 'a"b'] };
-    assert.equal(told({ dnsPolicy: 'None', dnsConfig }), '{192.0.2.53} "example.org"');
+    const ofNode = 'search old.test\nnameserver 127.0.0.53\nnameserver 192.0.2.1\nsearch lab.test. . # note\n';
+    assert.match(
+      told({ dnsConfig }, {}, ofNode),
+      /^\{10.96.0.10, 192.0.2.53\} .*,cluster.local,lab.test,example.org"$/,
+    );
+    assert.equal(told({ dnsPolicy: 'Default' }, {}, ofNode), '{192.0.2.1} "lab.test"');
+    assert.equal(told({ dnsPolicy: 'None', dnsConfig }, {}, ofNode), '{192.0.2.53} "example.org"');
     assert.equal(
       told({}, { dnsServers: ['192.0.2.54'], searchDomains: ['example.net'] }),
       '{192.0.2.54} "example.net"',

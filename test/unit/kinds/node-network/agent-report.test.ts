@@ -148,6 +148,7 @@ describe("an agent's report on its node", () => {
       awaitsTunnels: undefined,
       bandwidthPlugin: undefined,
       dnsCacheAddresses: undefined,
+      resolver: undefined,
       mirrors: undefined,
       flowExports: undefined,
       bgp: undefined,
