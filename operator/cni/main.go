@@ -20,8 +20,10 @@ import (
 var versions = []string{"0.3.0", "0.3.1", "0.4.0", "1.0.0", "1.1.0"}
 
 const (
-	// Where the agent listens when the network configuration does not say.
+	// Where the agent listens when neither the network configuration nor socketFile says.
 	defaultSocket = "/run/subnetes/cni.sock"
+	// An agent with another socket writes its path into this file beside the executable.
+	socketFile = ".subnetes-socket"
 	// Above the agent's own limit of 60 s for ADD plus its undoing, below the kubelet's two minutes for a sandbox.
 	replyTimeout = 100 * time.Second
 	// The agent creates this file beside its socket as soon as the node can run pods. The folder is in /run, which a boot empties.
@@ -126,7 +128,11 @@ func answer(command string, stdin []byte) ([]byte, int) {
 
 func agentOf(config map[string]json.RawMessage) agent {
 	hostname, _ := os.Hostname()
-	return agent{socket: text(config["socket"], defaultSocket), node: text(config["node"], hostname)}
+	socket := defaultSocket
+	if path, _ := os.ReadFile(filepath.Join(filepath.Dir(os.Args[0]), socketFile)); len(path) > 0 {
+		socket = string(path)
+	}
+	return agent{socket: text(config["socket"], socket), node: text(config["node"], hostname)}
 }
 
 // The request for this call, with its newline. The configuration must be valid JSON.

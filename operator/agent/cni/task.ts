@@ -25,6 +25,7 @@ import { shieldLink } from '../pods/link-shield.ts';
 import { awaitLogicalFlows } from '../pods/logical-flows.ts';
 import { addMetrics, sandboxMetrics } from '../pods/metrics.ts';
 import { hostInterfaces, releaseOrphans } from '../pods/orphans.ts';
+import { recordSocket } from '../pods/plugin.ts';
 import { announce, refitPodLink } from '../pods/pod-link.ts';
 import type { Sandbox } from '../pods/sandbox.ts';
 import { PodSandboxes } from '../pods/sandboxes.ts';
@@ -92,6 +93,10 @@ export function pods(core: Core): Task {
     async recall() {
       // Links that an earlier version created have no shield.
       for (const { hostInterface } of ports.list()) await shieldLink(hostInterface);
+      if (options.plugin)
+        await recordSocket(options.plugin.folder, socket, isChained).catch((error: unknown) =>
+          log.warn("cannot tell the CNI plugin the agent's socket, so requests from Multus may fail", { error }),
+        );
       await runtime.recall?.();
     },
     async run() {

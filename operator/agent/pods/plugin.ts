@@ -58,10 +58,23 @@ export const missingPlugins = (folder: string): readonly string[] =>
     .map((name) => join(folder, name))
     .filter((file) => !lstatSync(file, { throwIfNoEntry: false }));
 
-/** Removes what {@link installPlugin} wrote. */
+/** A file beside the plugin, which names the agent's socket unless that is the default one (operator/cni/main.go). */
+const socketFileName = '.subnetes-socket';
+const defaultSocket = '/run/subnetes/cni.sock';
+
+/** Tells the plugin where the agent listens. A NetworkAttachmentDefinition can't say that, because it is the same for all nodes. */
+export async function recordSocket(folder: string, socket: string, isBeside: boolean): Promise<void> {
+  for (const each of isBeside ? [folder] : foldersOf(folder, debianFolder)) {
+    const file = join(each, socketFileName);
+    if (socket !== defaultSocket) await replaceFile(file, socket, 0o644);
+    else if (existsSync(file)) await removeFile(file);
+  }
+}
+
+/** Removes what {@link installPlugin} and {@link recordSocket} wrote. */
 export async function removePlugin(folder: string, debian = debianFolder): Promise<void> {
   for (const each of foldersOf(folder, debian))
-    for (const name of [...(await ownNames(each)), roleFileName]) await removeFile(join(each, name));
+    for (const name of [...(await ownNames(each)), roleFileName, socketFileName]) await removeFile(join(each, name));
 }
 
 /** Both may be the same folder. Process 1 may forbid to look into its folders; then the plugin never gets there. */

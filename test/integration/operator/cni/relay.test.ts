@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { AddRequest } from '../../../../operator/agent/pods/cni-request.ts';
 import { CniServer, type Sandboxes, SocketInUseError } from '../../../../operator/agent/pods/cni-server.ts';
+import { recordSocket } from '../../../../operator/agent/pods/plugin.ts';
 import { Served } from '../../../../operator/agent/pods/served.ts';
 import { requestLimitBytes } from '../../../../operator/cni/protocol.ts';
 import { type Attachment, CniError, cniCodes } from '../../../../operator/cni/spec.ts';
@@ -126,6 +127,13 @@ describe('the CNI plugin', () => {
     assert.match(String(outcome.output?.msg), message);
     assert.equal(typeof outcome.output?.cniVersion, 'string');
   };
+
+  it("finds the agent's custom socket if the configuration names none", async () => {
+    await recordSocket(folder, path, true);
+    assert.equal((await call({}, { socket: undefined })).exitStatus, 0);
+    await recordSocket(folder, '/run/subnetes/cni.sock', true);
+    await assert.rejects(stat(join(folder, '.subnetes-socket')), { code: 'ENOENT' });
+  });
 
   describe('with an agent', () => {
     it('prints the result of ADD and passes on which pod it is for', async () => {
