@@ -110,6 +110,8 @@ function migrateSubnet(migration: Migration, subnet: Source, around: Around): vo
   const forPods = {
     ...selectors,
     pools: poolsOf(migration, workloads, subnet),
+    // Kube-OVN keeps the addresses of StatefulSets, and by default (--keep-vm-ip) those of virtual machines.
+    retain: 'StatefulSetsAndVirtualMachines',
     mtu: spec.at('mtu').number() || undefined,
     dhcp: spec.at('enableDHCP').flag() ? { mode: 'Enabled' } : undefined,
   };

@@ -90,6 +90,7 @@ describe('a migration from Kube-OVN', () => {
 
   it('keeps the settings of the default Subnet, and leads it through its Gateway', () => {
     assert.deepEqual(spec(outcome, 'Subnet', 'default'), {
+      retain: 'StatefulSetsAndVirtualMachines',
       vpc: 'default',
       cidrs: ['10.16.0.0/16'],
       excludes: ['10.16.0.2-10.16.0.9'],

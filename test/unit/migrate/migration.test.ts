@@ -136,6 +136,7 @@ describe('a migration', () => {
     });
     assert.deepEqual(spec(migrated, 'VpcPeering', 'lab-shop'), { vpc: 'lab', peer: 'shop', cidrs: ['10.8.0.0/24'] });
     assert.deepEqual(spec(migrated, 'Subnet', 'shop-web'), {
+      retain: 'StatefulSetsAndVirtualMachines',
       vpc: 'shop',
       cidrs: ['10.2.0.0/24', 'fd00:10:2::/64'],
       gateways: ['10.2.0.1', 'fd00:10:2::1'],
@@ -269,6 +270,7 @@ items:
 `),
     );
     assert.deepEqual(spec(migrated, 'Subnet', 'office'), {
+      retain: 'StatefulSetsAndVirtualMachines',
       type: 'External',
       vpc: 'default',
       cidrs: ['192.0.2.0/24'],
