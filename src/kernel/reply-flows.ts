@@ -102,6 +102,10 @@ function flowsOfSocket({ podPort, nodePort, zone, joinCidrs }: ReplyPath, socket
   return [...leftToOvn, ...byPort, ...fragments, flow('Src', unreachable[family])];
 }
 
+/** Deletes all our flows in one step. */
+export const replyFlowsDeletion = (): Buffer =>
+  flowMod('delete', { cookie: cookies.replies, cookieMask: cookieMasks.ours });
+
 /** Asks for our flows. Open vSwitch reads only their two tables, however many flows OVN has in the others. */
 export function replyFlowsRequest(): Buffer {
   const ours = { cookie: cookies.replies, cookieMask: cookieMasks.ours };

@@ -1,8 +1,10 @@
 // The agent's OpenFlow messages as ovs-ofctl reads them, and the replies of a real Open vSwitch as the agent reads them.
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { connectBridge, exchange } from '../../../operator/agent/host/bridge-socket.ts';
+import { removeReplyFlows } from '../../../operator/agent/kernel/drivers/reply-flows.ts';
 import { changeGuard, guardedPorts, guardsRequest } from '../../../src/kernel/advertisement-flows.ts';
 import { blockingFlowsRequest, flowChanges, replyMeter } from '../../../src/kernel/blocked-replies.ts';
 import { arrivalFrame, receivingFlow } from '../../../src/kernel/conntrack/transfer.ts';
@@ -147,6 +149,18 @@ describe('OpenFlow', () => {
     assert.deepEqual(replyFlowChanges([path], present), []);
     await send(...replyFlowChanges([], present));
     assert.equal(await ofctl('--no-stats', 'dump-flows', 'br-int'), '');
+  });
+
+  it("deletes only the reply flows in an uninstallation, and with the manual's command for a rollback", async () => {
+    const page = await readFile(new URL('../../../docs/install/upgrade-older.md', import.meta.url), 'utf8');
+    const [, command = ''] = /`ovs-ofctl (.*? del-flows .*?)`/.exec(page) ?? assert.fail('the page has no command');
+    await ofctl('add-flow', 'br-int', 'cookie=0xd3000000,actions=drop');
+    const before = await ofctl('--no-stats', 'dump-flows', 'br-int');
+    for (const remove of [removeReplyFlows, () => chassis.tool('ovs-ofctl', ...command.split(' '))]) {
+      await send(...replyFlowChanges([path], []));
+      await remove();
+      assert.equal(await ofctl('--no-stats', 'dump-flows', 'br-int'), before);
+    }
   });
 
   it('finds only the flows that drop all router advertisements of a port', async () => {

@@ -1,5 +1,10 @@
 /** The OpenFlow flows in the integration bridge that mark replies. */
-import { type ReplyFlows, replyFlowChanges, replyFlowsRequest } from '../../../../src/kernel/reply-flows.ts';
+import {
+  type ReplyFlows,
+  replyFlowChanges,
+  replyFlowsDeletion,
+  replyFlowsRequest,
+} from '../../../../src/kernel/reply-flows.ts';
 import { integrationBridge } from '../../../../src/model/port-names.ts';
 import { exchange } from '../../host/bridge-socket.ts';
 import { type Driver, refusal } from '../driver.ts';
@@ -7,6 +12,9 @@ import { BRIDGE_TIMEOUT_MS } from './flows.ts';
 
 const send = (request: Buffer): Promise<readonly Buffer[]> => exchange(integrationBridge, request, BRIDGE_TIMEOUT_MS);
 const hasSockets = ({ paths }: ReplyFlows): boolean => paths.some(({ sockets }) => sockets.length > 0);
+
+/** For an uninstallation. The flows name port numbers, which the bridge's next user gives to other interfaces. */
+export const removeReplyFlows = (): Promise<unknown> => send(replyFlowsDeletion());
 
 /** The objects whose last comparison got no answer, so that the bridge may still have outdated flows. */
 const unread = new WeakSet<ReplyFlows>();
