@@ -1,4 +1,6 @@
 /** What leaves a cluster in a bundle: nothing that could be a secret. */
+import type { KubeObject } from '../../../src/kube/index.ts';
+import { sources } from '../../../src/model/sources.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -24,7 +26,7 @@ const podParts: ReadonlySet<string> = new Set([
 const only = (fields: Fields, keep: ReadonlySet<string>): Fields =>
   Object.fromEntries(Object.entries(fields).filter(([name]) => keep.has(name)));
 
-/** An object without managed fields and foreign annotations; of a pod's spec only what concerns its network. */
+/** An object without managed fields and foreign annotations; of the spec of a pod or workload only what concerns its network. */
 export function redacted(object: Fields): Fields {
   const { managedFields: _, annotations, ...metadata } = isFields(object.metadata) ? object.metadata : {};
   const kept = Object.entries(isFields(annotations) ? annotations : {}).filter(([name]) => keptAnnotation.test(name));
@@ -32,7 +34,16 @@ export function redacted(object: Fields): Fields {
     ...object,
     metadata: { ...metadata, ...(kept.length > 0 ? { annotations: Object.fromEntries(kept) } : {}) },
     ...(object.kind === 'Pod' && isFields(object.spec) ? { spec: podSpec(object.spec) } : {}),
+    ...workloadSpec(object),
   };
+}
+
+/** Templates hold environments and cloud-init data, so only the fields that the controller reads stay. */
+function workloadSpec(object: Fields): Fields {
+  const { kind } = object;
+  if (kind !== 'StatefulSet' && kind !== 'VirtualMachine' && kind !== 'VirtualMachineInstance') return {};
+  const trimmed = sources[kind].trim(object as unknown as KubeObject);
+  return { spec: 'spec' in trimmed ? trimmed.spec : undefined };
 }
 
 function podSpec(spec: Fields): Fields {

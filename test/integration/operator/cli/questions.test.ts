@@ -138,6 +138,10 @@ describe('subnetes bundle', () => {
     const text = JSON.stringify(redacted(pod));
     assert.doesNotMatch(text, /hunter2/);
     assert.match(text, /"nodeName":"n1".*kept|kept.*"nodeName":"n1"/);
+    for (const kind of ['StatefulSet', 'VirtualMachine', 'VirtualMachineInstance']) {
+      const spec = { template: pod, volumes: [{ cloudInitNoCloud: { userData: secret } }] };
+      assert.doesNotMatch(JSON.stringify(redacted({ kind, metadata: { name: 'db' }, spec })), /hunter2/, kind);
+    }
     for (const line of [
       `password=${secret}`,
       `"token": "${secret}"`,
