@@ -6246,7 +6246,7 @@ spec:
                       message: "can't be changed, because the addresses are of this Subnet: create another IP in the other Subnet"
                 interface:
                   type: string
-                  description: The name of the interface in the pod.
+                  description: The name of the interface in the pod. A virtual IP ignores this field, and uses the interface that each selected pod has in the Subnet.
                   default: eth0
                   maxLength: 64
                   x-kubernetes-validations:

@@ -15,7 +15,7 @@ export interface IPSpecProps {
    */
   readonly subnet: Subnet | string;
   /**
-   * The name of the interface in the pod. Default: "eth0".
+   * The name of the interface in the pod. A virtual IP ignores this field, and uses the interface that each selected pod has in the Subnet. Default: "eth0".
    */
   readonly interface?: string;
   /**

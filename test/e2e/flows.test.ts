@@ -242,7 +242,7 @@ describe('subnetes flows', function () {
     await cluster.restartAgent('n2');
     await prints('shop/batch-0 → shop/db-0:22 TCP dropped by NetworkPolicy shop/db-only', connect(batch, db.ipv4, 22));
     await watch.stop();
-    assert.match(watch.stderr, /the limits left out \d+ packets/);
+    assert.match(watch.stderr, /the limits left out \d+ packets?/);
   });
 
   extendedIt("leaves a user's export of policy decisions its samples", async function () {

@@ -7,6 +7,7 @@ import { defaultName, kinds, type NetworkConfig, systemNamespace } from '../../.
 import { secrets } from '../../../src/kube/built-in.ts';
 import { roleHas, roleIn } from '../../../src/model/role.ts';
 import { sources } from '../../../src/model/sources.ts';
+import { counted } from '../../../src/preview/words.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
@@ -96,7 +97,10 @@ export async function checkConnectivity(flags: CheckFlags, signal: AbortSignal):
       apiServer: await serviceAddresses(api, 'kubernetes', 'default'),
       ...(outside ? { outside } : {}),
     });
-    progress('ok', `${servers.length} servers are ready; trying ${checks.length} connections`);
+    progress(
+      'ok',
+      `${counted(servers.length, 'server is', 'servers are')} ready; trying ${counted(checks.length, 'connection')}`,
+    );
     const captured = await startTaps(api, taps, { ...image, namespace, timeout: flags.timeout }, signal);
     for (const client of clients) {
       const own = JSON.stringify(checks.filter(({ from }) => from === client));

@@ -1,9 +1,11 @@
 /** `subnetes flows`: connections as they begin, with names on both ends and the policy that decided. */
+
 import { anySignal } from '../../../src/any-signal.ts';
 import { readSelector, selectorAdvice } from '../../../src/flows/filter.ts';
 import { Summary, summaryText } from '../../../src/flows/summary.ts';
 import { flowLine } from '../../../src/flows/text.ts';
 import type { Flow, FlowEvent, FlowFilter } from '../../../src/model/flows/flow.ts';
+import { counted } from '../../../src/preview/words.ts';
 import { Api } from '../cluster/api.ts';
 import { type FlowRequest, watchFlows } from '../cluster/flow-stream.ts';
 import { OnlyForAdmins } from '../cluster/inspection.ts';
@@ -165,7 +167,7 @@ class Output {
     if (!rows && output === 'json') print('stdout', JSON.stringify({ type: 'watched', until }));
     const seen = `${this.#flows} connection${this.#flows === 1 ? '' : 's'} from ${clock(since)} to ${clock(until)}`;
     const gaps = [
-      ...(leftOut > 0 ? [`the limits left out ${leftOut} packets, which may be of any namespace`] : []),
+      ...(leftOut > 0 ? [`the limits left out ${counted(leftOut, 'packet')}, which may be of any namespace`] : []),
       ...(this.#wasInterrupted ? ['the watch was interrupted'] : []),
     ];
     progress(gaps.length === 0 ? 'ok' : 'warning', [seen, ...gaps].join('; '));
@@ -191,7 +193,10 @@ class Output {
     this.#leftOut += count;
     if (!this.#follows || performance.now() - this.#warnedAt < WARNING_MS) return;
     this.#warnedAt = performance.now();
-    progress('warning', `too many connections: ${this.#leftOut} packets were left out so far`);
+    progress(
+      'warning',
+      `too many connections: ${counted(this.#leftOut, 'packet was', 'packets were')} left out so far`,
+    );
   }
 }
 

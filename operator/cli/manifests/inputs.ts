@@ -1,8 +1,10 @@
 /** Reads files and the output of kustomizations, in the encodings in which editors and shells save them, up to a limit for all together. */
+
 import { createReadStream, readFileSync } from 'node:fs';
 import { type ManifestDocument, type ManifestFile, readManifest } from '../../../src/manifests/documents.ts';
 import { withNamespace } from '../../../src/manifests/namespaces.ts';
 import { paced } from '../../../src/manifests/tick.ts';
+import { counted } from '../../../src/preview/words.ts';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import { UsageError } from '../errors.ts';
 import { doing } from '../report.ts';
@@ -40,7 +42,7 @@ export class InputReader {
       contents.push(
         await getOrCreate(this.#contents, JSON.stringify([input.path, input.overlay]), () => this.#contentOf(input)),
       );
-    const step = paced(() => doing(`reading ${inputs.length} files`));
+    const step = paced(() => doing(`reading ${counted(inputs.length, 'file')}`));
     return contents.map((content, index) => {
       step();
       const input = inputs[index]!;

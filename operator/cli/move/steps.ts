@@ -14,6 +14,7 @@ import { nodes } from '../../../src/kube/built-in.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { overlaps, parseCidr, parseCidrs } from '../../../src/net/cidr.ts';
+import { counted } from '../../../src/preview/words.ts';
 import { componentLabel, pathsOf } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
@@ -134,7 +135,7 @@ async function checkRange(api: Api, { metadata, spec }: NodeObject): Promise<voi
   if (others.length === 0) return;
   const names = others.slice(0, 5).map((ip) => `${ip.metadata.namespace}/${ip.metadata.name}`);
   throw new UsageError(
-    `Flannel needs the whole range of node ${metadata.name}, and ${others.length} IPs that are not on that node have addresses in it: delete them and their pods first (${names.join(', ')})`,
+    `Flannel needs the whole range of node ${metadata.name}, and that range has ${counted(others.length, 'IP that is', 'IPs that are')} not on that node: first delete each such IP and its pod (${names.join(', ')})`,
   );
 }
 

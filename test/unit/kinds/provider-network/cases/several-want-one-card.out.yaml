@@ -46,11 +46,11 @@ reports:
       failing:
         - node: n2
   ProviderNetwork/d-loser:
-    Accepted: "False InterfaceInUse: NIC eth1 of node n2 is in use by providernetworks.subnetes.io c-older, as on 1 more nodes. Choose another NIC, or other nodes."
+    Accepted: "False InterfaceInUse: NIC eth1 of node n2 is in use by providernetworks.subnetes.io c-older, as on 1 more node. Choose another NIC, or other nodes."
     ResolvedRefs: True ResolvedRefs
     Programmed: True Programmed
-    Ready: "False InterfaceInUse: NIC eth1 of node n2 is in use by providernetworks.subnetes.io c-older, as on 1 more nodes. Choose another NIC, or other nodes."
-    Stalled: "True InterfaceInUse: NIC eth1 of node n2 is in use by providernetworks.subnetes.io c-older, as on 1 more nodes. Choose another NIC, or other nodes."
+    Ready: "False InterfaceInUse: NIC eth1 of node n2 is in use by providernetworks.subnetes.io c-older, as on 1 more node. Choose another NIC, or other nodes."
+    Stalled: "True InterfaceInUse: NIC eth1 of node n2 is in use by providernetworks.subnetes.io c-older, as on 1 more node. Choose another NIC, or other nodes."
     status:
       nodes:
         total: 2
