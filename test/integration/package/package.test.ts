@@ -1,7 +1,7 @@
 // The npm package in a project of its own, as its users have it: packed, installed into an empty folder, used from TypeScript and from plain
 // JavaScript, and the command `subnetes` that comes with it.
 import assert from 'node:assert/strict';
-import { mkdir, mkdtemp, readdir, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,6 +10,7 @@ import packageFile from '../../../package.json' with { type: 'json' };
 import { CommandError, run } from '../../../tools/command.ts';
 import { krewManifest, writePlugin } from '../../../tools/release/archives.ts';
 import { manifestsIn } from '../../support/manifests/documents.ts';
+import { extendedIt } from '../../support/run/extended.ts';
 
 const repository = fileURLToPath(new URL('../../../', import.meta.url));
 
@@ -113,6 +114,44 @@ describe('the npm package', function () {
         assert.fail(`${error}\n${error instanceof CommandError ? error.stdout : ''}`);
       });
     });
+
+  // `cdk8s init` also downloads Kubernetes' schema from GitHub, so this test fills in the template itself.
+  extendedIt('works in the template of cdk8s init, with its compiler and its Jest', async function () {
+    this.timeout(900_000);
+    const cwd = await mkdtemp(join(tmpdir(), 'subnetes-init-'));
+    const npm = (...args: readonly string[]) => run('npm', args, { cwd, timeout: 300_000 });
+    const install = (name: string) =>
+      npm('install', '--prefix', cwd, '--prefer-offline', '--ignore-scripts', '--no-audit', name);
+    const edit = async (file: string, change: (text: string) => string) =>
+      writeFile(join(cwd, file), change(await readFile(join(cwd, file), 'utf8')));
+    try {
+      await install('cdk8s-cli@2.207.60');
+      await cp(join(cwd, 'node_modules/cdk8s-cli/templates/typescript-app'), cwd, { recursive: true });
+      const values: Readonly<Record<string, string>> = {
+        $base: 'shop',
+        cdk8s_core_version: '2',
+        cdk8s_plus_version: '2',
+        constructs_version: '10',
+        cdk8s_cli_spec: '2.207.60',
+      };
+      const fill = (text: string) =>
+        text.replace(/{{ (\S+) }}/g, (_, name: string) => values[name] ?? assert.fail(name));
+      await edit('package.json', fill);
+      await install(join(project, (await readdir(project)).find((name) => name.endsWith('.tgz'))!));
+      const network = "new Network(this, 'shop', { cidr: '10.20.0.0/16' }).addTier('db', { pods: { tier: 'db' } });";
+      await edit(
+        'main.ts',
+        (text) =>
+          `import { Network } from 'subnetes/patterns';\n${fill(text).replace('// define resources here', network)}`,
+      );
+      await writeFile(join(cwd, 'all.test.ts'), `${imports}test('all modules', () => {${topology}});`);
+      await npm('run', 'compile');
+      assert.match((await npm('test', '--', '-u', '--runInBand')).stdout, /true false/);
+      assert.match(await readFile(join(cwd, '__snapshots__/main.test.ts.snap'), 'utf8'), /"kind": "Subnet"/);
+    } finally {
+      await rm(cwd, { recursive: true });
+    }
+  });
 
   it("has the examples of the README's first screen, on which its plan runs", async () => {
     const readme = await readFile(join(repository, 'README.md'), 'utf8');
