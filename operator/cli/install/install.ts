@@ -8,6 +8,7 @@ import { configMaps, namespaces, pods, secrets } from '../../../src/kube/built-i
 import type { PodObject } from '../../../src/kube/objects.ts';
 import { dpdkProgram } from '../../../src/model/dpdk.ts';
 import { hostPort } from '../../../src/net/text.ts';
+import { counted } from '../../../src/preview/words.ts';
 import { installationLabels, type Manifest, toYaml } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
 import { bundledDatabase } from '../../install/ovn.ts';
@@ -270,7 +271,7 @@ function summaryOf(applied: readonly Applied[]): string {
   const [created, changed] = [count('created'), count('changed')];
   return created + changed === 0
     ? `nothing to change: all ${applied.length} objects are as they should be`
-    : `${created} objects created, ${changed} changed, ${count('unchanged')} unchanged`;
+    : `${counted(created, 'object')} created, ${changed} changed, ${count('unchanged')} unchanged`;
 }
 
 /** The first check: an older API server refuses some of the kinds with pages of text. */

@@ -7,6 +7,7 @@ import { v1Type } from '../../../src/kube/built-in.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
 import type { JobObject } from '../../../src/kube/objects.ts';
 import { attachmentDefinitions } from '../../../src/model/kubernetes/multus.ts';
+import { counted } from '../../../src/preview/words.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
 import { confirmationAnnotation, confirmationValue, removal } from '../../install/removal.ts';
@@ -118,10 +119,10 @@ async function warnOfMultus(api: Api): Promise<void> {
 
 async function confirm(api: Api, { yes }: UninstallFlags, effect: string, signal: AbortSignal): Promise<void> {
   if (yes === true) return;
-  const [vpcs, subnets, ips] = await Promise.all(
+  const [vpcs = 0, subnets = 0, ips = 0] = await Promise.all(
     [kinds.Vpc, kinds.Subnet, kinds.IP].map(async (type) => (await api.listAll(type)).length),
   );
-  const loss = `This deletes ${vpcs} Vpcs, ${subnets} Subnets and ${ips} IPs on ${api.server}, and ${effect}.`;
+  const loss = `This deletes ${counted(vpcs, 'Vpc')}, ${counted(subnets, 'Subnet')} and ${counted(ips, 'IP')} on ${api.server}, and ${effect}.`;
   if (!process.stdin.isTTY) throw new UsageError(`${loss}\nNothing was changed: confirm with --yes`);
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   try {

@@ -171,4 +171,17 @@ spec:
     const { stdout, stderr } = await runSubnetes(server.kubeconfig, ['status']);
     assert.match(stdout, /✔ objects: 0 of 0 Ready, and 1 expired\n$/, stderr);
   });
+
+  it('lead why to the addresses of a stopped machine', async () => {
+    const definition = fileURLToPath(new URL('../../../../crds/ip.yaml', import.meta.url));
+    await server.kubectl(['apply', '--server-side', '-f', definition]);
+    await server.kubectl(['wait', '--for=condition=Established', '--timeout=60s', '-f', definition]);
+    const spec = '{subnet: web, addresses: [10.2.0.9], target: {kind: VirtualMachine, name: old}}';
+    await server.kubectl(
+      ['apply', '-f', '-'],
+      `---\n{apiVersion: subnetes.io/v1alpha1, kind: IP, metadata: {name: old, namespace: shop}, spec: ${spec}}`,
+    );
+    const { stderr } = await runSubnetes(server.kubeconfig, ['why', 'vm/old', '-n', 'shop']);
+    assert.match(stderr, /It keeps 10\.2\.0\.9 \(eth0\)/);
+  });
 });
