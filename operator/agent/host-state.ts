@@ -78,7 +78,9 @@ export class HostState {
     this.set({
       addresses: [...links]
         .filter(([name]) => isOwn(name))
-        .flatMap(([, { addresses, mtu }]) => addresses.map((cidr) => ({ address: cidr.replace(/\/.*/, ''), mtu })))
+        .flatMap(([name, { addresses, mtu }]) =>
+          addresses.map((cidr) => ({ address: cidr.replace(/\/.*/, ''), mtu, interface: name })),
+        )
         .sort((a, b) => (a.address < b.address ? -1 : 1)),
       routes: routes
         .filter((route) => route.table === undefined && !route.ours && isOwn(route.interface))

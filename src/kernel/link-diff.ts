@@ -34,6 +34,8 @@ export interface SeenRoute {
   readonly destination: string;
   readonly gateways: readonly string[];
   readonly interface?: string;
+  /** The interfaces of its further next hops. */
+  readonly otherInterfaces?: readonly string[];
   /** Absent: the main table. */
   readonly table?: string;
   readonly metric?: number;

@@ -143,12 +143,13 @@ export function routesOfAllTables(routes: readonly RouteJson[]): readonly SeenRo
     const network = parseCidr(dst === 'default' ? everything : dst.includes('/') ? dst : `${dst}/${length}`);
     if (!network || table === 'local' || /^fe[89ab]/.test(dst)) return [];
     const hops = [route, ...(route.nexthops ?? [])];
-    const device = hops.find(({ dev }) => dev !== undefined)?.dev;
+    const [device, ...otherInterfaces] = new Set(hops.flatMap(({ dev }) => dev ?? []));
     const mtu = mtuOf(route);
     return {
       destination: formatCidr(network),
       gateways: hops.flatMap(({ gateway, via }) => gateway ?? via?.host ?? []),
       ...(device === undefined ? {} : { interface: device }),
+      ...(otherInterfaces.length === 0 ? {} : { otherInterfaces }),
       ours: String(protocol) === agentProtocol,
       ...(table === undefined ? {} : { table }),
       ...(metric === undefined ? {} : { metric }),

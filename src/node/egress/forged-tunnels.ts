@@ -2,18 +2,24 @@
  * Nodes know each other's tunnel packets by the source address, and a node gives its address to what it masquerades. So it forwards nothing to the
  * tunnel ports of nodes: a pod could otherwise send into any Vpc.
  */
-import { chain, ipOf, quoted, set } from '../../kernel/nft.ts';
+
+import { addressMatches, chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
+import { tunnelHeaderMatch } from '../../kernel/tunnel-headers.ts';
 import { hasFeature } from '../../model/role.ts';
 import { bothFamilies, familyOf } from '../../net/address.ts';
-import { formatCidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
+import { type Cidr, formatCidr, isInRanges, parseCidrs } from '../../net/cidr.ts';
+import { linkPorts } from '../../net/cluster-link.ts';
+import { evpnPort } from '../../net/evpn.ts';
 import { relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
-import type { World } from '../../store/store.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../../topology/join-network/join-network.ts';
+import { vtepAddress } from '../evpn/vteps.ts';
 import type { AgentInputs } from '../facts.ts';
 import { encapsulationOf, tunnelAddressOf } from '../host/chassis.ts';
 import { isOwnTunnelPort } from '../host/tunnel-guard.ts';
 import { addressesOfNodes } from '../services/service-on-node.ts';
+import { tunnelIntakeRules } from './tunnel-intake.ts';
 
 /** The first rules of the chain `forward`. */
 export function forgedTunnelRules(
@@ -36,18 +42,35 @@ export function forgedTunnelRules(
   });
 }
 
-/** Where the packets of pods arrive with the reference plugins, Flannel, kube-router, Calico and Cilium. A pod can forge a node's address there. */
-const foreignPodInterfaces = [
-  'veth*',
-  'cni0',
-  'flannel*',
-  'kube-bridge',
-  'cali*',
-  'tunl0',
-  'vxlan.calico',
-  'vxlan-v6.calico',
-  'lxc*',
-];
+/** The UDP ports at which nodes unpack packets into Vpcs. The other plugin may use the rest. */
+function ownPorts(world: World<AgentInputs>, node: string): readonly number[] {
+  const inCluster = [...Object.values(tunnelPorts), relayUdpPort].filter((port) =>
+    isOwnTunnelPort(world, encapsulationOf(world, node), port),
+  );
+  const toClusters = world.derive(hasClusterLinks, '') ? [linkPorts.clear] : [];
+  const toFabric = vtepAddress(world, node) === undefined ? [] : [evpnPort];
+  return [...new Set([...inCluster, ...toClusters, ...toFabric])];
+}
+
+const hasClusterLinks: Derivation<AgentInputs, boolean> = {
+  name: 'hasClusterLinks',
+  compute: (world) => world.all('VpcPeering').some((name) => world.get('VpcPeering', name)?.tunnel !== undefined),
+};
+
+/**
+ * The rules for what a node would forward to a tunnel port. Another node may have masqueraded a client with that port, so a pod's reply passes if it
+ * leaves with the pod's own address. The header alone proves nothing, because with UDP_SEGMENT one packet here becomes several datagrams.
+ */
+function toNodeRules(ports: readonly number[], nodes: readonly string[], pods: readonly Cidr[]): readonly string[] {
+  return [
+    'ct status dnat drop',
+    ...addressMatches('saddr', nodes).map((match) => `${match} drop`),
+    ...addressMatches('saddr', pods.map(formatCidr)).flatMap((match) =>
+      ports.map((port) => `${match} ct direction reply ${tunnelHeaderMatch(port, '!=')} accept`),
+    ),
+    'drop',
+  ];
+}
 
 /** The table that keeps the pods of another plugin from our tunnel ports. Real tunnel packets are never forwarded. */
 export function foreignPodsKernel(
@@ -57,20 +80,19 @@ export function foreignPodsKernel(
   if (hasFeature(world, 'mainInterface')) return new Map<string, never>();
   const config = configOf(world);
   if (!config) return undefined;
-  const ports = [...Object.values(tunnelPorts), relayUdpPort].filter((port) =>
-    isOwnTunnelPort(world, encapsulationOf(world, node), port),
-  );
+  const ports = ownPorts(world, node);
   const toPorts = `udp dport ${set(ports.map(String))}`;
   const known = world.derive(addressesOfNodes, '');
   const own = tunnelAddressOf(world, node);
+  const podRanges = parseCidrs(config.spec.podCidrs).filter(
+    (range) => own === undefined || known.includes(own) || !isInRanges([range], own),
+  );
   const destinations = bothFamilies.flatMap((family) => {
     const addresses = known.filter((address) => familyOf(address) === family);
     const nodes = addresses.length === 0 ? [] : [`${ipOf(family)} daddr ${set(addresses)}`];
     if (own === undefined || known.includes(own) || familyOf(own) !== family) return nodes;
     // In another network than that of the Nodes' addresses, any host may be the other end of a tunnel.
-    const pods = parseCidrs(config.spec.podCidrs).filter(
-      (range) => range.family === family && !isInRanges([range], own),
-    );
+    const pods = podRanges.filter((range) => range.family === family);
     return [
       ...nodes,
       pods.length === 0 ? `meta nfproto ${family}` : `${ipOf(family)} daddr != ${set(pods.map(formatCidr))}`,
@@ -79,16 +101,13 @@ export function foreignPodsKernel(
   const hook = (name: string): string => `type filter hook ${name} priority filter; policy accept;`;
   return [
     table('subnetes-forged-tunnels', [
-      ...chain(
-        'from-pods',
-        undefined,
-        foreignPodInterfaces.map((name) => `iifname "${name}" drop`),
-      ),
-      ...chain('input', hook('input'), [`${toPorts} jump from-pods`]),
+      ...chain('intake', undefined, tunnelIntakeRules(world, node)),
+      ...chain('to-nodes', undefined, toNodeRules(ports, known, podRanges)),
+      ...chain('input', hook('input'), [`${toPorts} jump intake`]),
       ...chain(
         'forward',
         hook('forward'),
-        destinations.map((match) => `${toPorts} ${match} drop`),
+        destinations.map((match) => `${toPorts} ${match} jump to-nodes`),
       ),
     ]),
   ];

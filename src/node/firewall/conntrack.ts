@@ -1,6 +1,8 @@
 /** The node's connection table: its size, no entries for tunnels, and a limit for each pod. */
-import { chain, ipOf, quoted } from '../../kernel/nft.ts';
+
+import { chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type KernelObject, sysctl, table } from '../../kernel/objects.ts';
+import { tunnelHeaderMatch } from '../../kernel/tunnel-headers.ts';
 import { hasFeature } from '../../model/role.ts';
 import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
@@ -57,20 +59,23 @@ export function untrackedTunnelsKernel(world: World<AgentInputs>, node: string):
     ? world.derive(nodeServices, node)
     : { forwards: [], interfaces: [] };
   if (!check || !services) return undefined;
-  const { address, port } = tunnel;
+  const { address, port, peers } = tunnel;
   // The node translates addresses only for tracked packets.
   const isServicePort = services.forwards.some((each) => each.protocol === 'UDP' && each.port === port);
-  if (check.problem !== undefined || isServicePort) return [];
+  if (check.problem !== undefined || isServicePort || peers.length === 0) return [];
   const notPods = (side: string): string =>
     services.interfaces.length > 0 ? `${side} != ${quoted(services.interfaces)} ` : '';
   const ip = ipOf(family);
+  // The reply to a masqueraded flow can have this port too, even from a node. The tunnels of a node that is not known yet work with tracking.
+  const isTunnel = tunnelHeaderMatch(port, '==');
+  const fromNodes = `${ip} saddr ${set(peers.map((peer) => peer.address))}`;
   return [
     table('subnetes-tunnels', [
       ...chain('prerouting', 'type filter hook prerouting priority raw; policy accept;', [
-        `udp dport ${port} ${notPods('iifname')}${ip} daddr ${address} notrack`,
+        `${isTunnel} ${notPods('iifname')}${fromNodes} ${ip} daddr ${address} notrack`,
       ]),
       ...chain('output', 'type filter hook output priority raw; policy accept;', [
-        `udp dport ${port} ${notPods('oifname')}${ip} saddr ${address} notrack`,
+        `${isTunnel} ${notPods('oifname')}${ip} saddr ${address} notrack`,
       ]),
     ]),
   ];

@@ -130,7 +130,13 @@ describe('routes of a node into its Vpcs', () => {
       { destination: '192.0.2.0/24', gateways: [], interface: 'eth0', ours: false },
       { destination: '10.1.0.0/24', gateways: ['100.64.0.1'], interface: 'ovn0', ours: true },
       { destination: '10.9.0.1/32', gateways: [], ours: false },
-      { destination: '10.8.0.0/16', gateways: ['192.0.2.8', 'fe80::1'], interface: 'eth0', ours: false },
+      {
+        destination: '10.8.0.0/16',
+        gateways: ['192.0.2.8', 'fe80::1'],
+        interface: 'eth0',
+        otherInterfaces: ['eth1'],
+        ours: false,
+      },
     ]);
     assert.deepEqual(
       routesOfAllTables([
