@@ -8,6 +8,7 @@ import { keepForeignRoutes } from './foreign-routes.ts';
 import { routeAnother, routeInterfaces } from './interface-routes.ts';
 import { createPodLink, type Datapath } from './pod-link.ts';
 import { type Sandbox, sandboxOf } from './sandbox.ts';
+import { keepUdpReplies } from './udp-replies.ts';
 import { connectVolume } from './vhost-user.ts';
 import { nodeRoot } from './virtual-function.ts';
 
@@ -75,4 +76,5 @@ export async function connectInterfaces(
   if (ifname !== mainInterface)
     await routeAnother(netns, foreign ? 'foreign' : main && { ...main, routes: [] }, routed[0]!, signal);
   else if (routed.length > 1) await routeInterfaces(netns, routed, signal);
+  for (const each of routed) await keepUdpReplies(netns, each, signal);
 }
