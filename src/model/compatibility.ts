@@ -107,6 +107,13 @@ const table = {
     new: 'With exposedNodeSelector, the pods reach these NodePorts only at the selected nodes, as external clients do.',
     before: 'Pods that call such a NodePort at another node must use the ClusterIP instead.',
   },
+  allowedPodRanges: {
+    since: '0.4.8',
+    old: "Beside another plugin, a Vpc can't reach any address in spec.podCidrs through the nodes.",
+    new: 'An entry of allowedPrivateCidrs opens a part of that range, if the entry is narrower than the range.',
+    before:
+      "The Vpcs that would change say so in their condition Ready. An entry also opens the other plugin's pods in it.",
+  },
 } as const satisfies Readonly<Record<string, Switch>>;
 
 /** The name of a switch. Users write it in `spec.compatibility`, so it never changes. */

@@ -4,6 +4,7 @@
  */
 
 import { isPhysical } from '../../model/addressing/physical.ts';
+import { hasNewBehavior } from '../../model/compatibility.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import { otherPluginCidrs } from '../../model/role.ts';
@@ -76,7 +77,6 @@ const alwaysClosed: Derivation<Inputs, readonly ClosedRanges[]> = {
       { what: 'an address of a node', ranges: parseCidrs(nodes.map(asNetwork)) },
       { what: 'an address of the API server or of the OVN databases', ranges: parseCidrs(servers.map(asNetwork)) },
       { what: 'in the Service range', ranges: parseCidrs(configOf(world)?.spec.serviceCidrs) },
-      { what: 'in the pod range of the other network plugin', ranges: parseCidrs(otherPluginCidrs(world)) },
       { what: 'in another Vpc', ranges: attached },
     ];
   },
@@ -103,12 +103,27 @@ function unlistedRanges(world: World<Inputs>, vpc: string): readonly Cidr[] {
   return [...privateRanges, ...world.derive(connectedRanges, '')].flatMap((range) => without(range, allowed));
 }
 
+const isPartOfPodRange = (world: World<Inputs>, cidr: string): boolean =>
+  otherPluginCidrs(world).some((pods) => isWithin(cidr, pods) && !isWithin(pods, cidr));
+
+/** What a Vpc has not opened of the other plugin's pod range. In a cloud, other hosts share that range. A wide entry such as 10.0.0.0/8 does not mean the pods. */
+function closedPodRanges(world: World<Inputs>, vpc: string): readonly Cidr[] {
+  const ranges = parseCidrs(otherPluginCidrs(world));
+  if (ranges.length === 0 || !hasNewBehavior(world, 'allowedPodRanges')) return ranges;
+  const parts = world.get('Vpc', vpc)?.spec.allowedPrivateCidrs?.filter((cidr) => isPartOfPodRange(world, cidr));
+  return ranges.flatMap((range) => without(range, parseCidrs(parts)));
+}
+
 /** The open destinations of a Vpc, in ascending order. None without a NetworkConfig, because the Service range is then unknown. */
 export const openDestinations: Derivation<Inputs, readonly Range[], [vpc: string]> = {
   name: 'openDestinations',
   compute(world, vpc) {
     if (!configOf(world)) return [];
-    const closed = [...world.derive(alwaysClosed, '').flatMap(({ ranges }) => ranges), ...unlistedRanges(world, vpc)];
+    const closed = [
+      ...world.derive(alwaysClosed, '').flatMap(({ ranges }) => ranges),
+      ...closedPodRanges(world, vpc),
+      ...unlistedRanges(world, vpc),
+    ];
     return bothFamilies.flatMap((family) => gaps(everything(family), closed));
   },
 };
@@ -117,15 +132,22 @@ export const openDestinations: Derivation<Inputs, readonly Range[], [vpc: string
 export function whyClosed(world: World<Inputs>, vpc: string, address: string): string | undefined {
   const closed = world.derive(alwaysClosed, '').find(({ ranges }) => isInRanges(ranges, address));
   if (closed) return `${address} is ${closed.what}, so it is always closed.`;
+  if (isInRanges(closedPodRanges(world, vpc), address))
+    return `${address} is in the pod range of the other network plugin. The network admin can open a part of that range with allowedPrivateCidrs.`;
   if (!isInRanges(unlistedRanges(world, vpc), address)) return undefined;
   return `${address} is in a private range or in a network of the nodes. The network admin can open it with allowedPrivateCidrs.`;
 }
 
-/** A sentence about an entry of `allowedPrivateCidrs` that lies in the other plugin's pod range, as is common in clouds; else empty. */
+/** A sentence about an entry of `allowedPrivateCidrs` that lies in the other plugin's pod range and opens nothing; else empty. */
 export function ineffectiveAllowance(world: World<Inputs>, { spec }: Inputs['Vpc']): string {
-  const entry = spec.allowedPrivateCidrs?.find((cidr) => otherPluginCidrs(world).some((pods) => isWithin(cidr, pods)));
+  const entry = spec.allowedPrivateCidrs
+    ?.filter((cidr) => otherPluginCidrs(world).some((pods) => isWithin(cidr, pods)))
+    .find((cidr) => !isPartOfPodRange(world, cidr) || !hasNewBehavior(world, 'allowedPodRanges'));
   if (entry === undefined) return '';
-  return `${entry} in allowedPrivateCidrs stays closed, because it is in the pod range of the other network plugin. Let pods reach it through eth0, or narrow spec.podCidrs of the NetworkConfig.`;
+  const fix = isPartOfPodRange(world, entry)
+    ? 'To open it, set spec.compatibility.allowedPodRanges: New in the NetworkConfig'
+    : 'List only the parts of that range that the pods need';
+  return `${entry} in allowedPrivateCidrs stays closed, because it is in the pod range of the other network plugin. ${fix}.`;
 }
 
 /** An eighth of the smallest connection table that an agent sets up. */
