@@ -43,7 +43,7 @@ function* shownInterfaces(world: Cluster['world']): Iterable<{ readonly pod: Inp
     const { namespace, name } = pod.meta;
     const main = ipOfPod(world, pod.meta) ?? world.list(ipsByTarget, targetKey('Pod', namespace, name))[0];
     for (const ipKey of ownsMain ? [main] : additionalIpsOfPod(world, pod))
-      if (ipKey !== undefined) yield { pod, ipKey };
+      if (ipKey !== undefined && !world.get('IP', ipKey)?.isReserveOnly) yield { pod, ipKey };
   }
 }
 

@@ -6,8 +6,8 @@ import { isRunning } from '../../model/kubernetes/kubernetes.ts';
 import { hasFeature } from '../../model/role.ts';
 import { type Address, familyName, formatAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
-import { addressesOf, portOf } from '../../topology/addressing/ip.ts';
-import { isUnrequested } from '../../topology/attachments/attachments.ts';
+import { addressesOf, podKeyOf, portOf } from '../../topology/addressing/ip.ts';
+import { isOnRequest, isUnrequested } from '../../topology/attachments/attachments.ts';
 import type { Translated } from '../../topology/gateways/floating-addresses.ts';
 import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 
@@ -36,6 +36,20 @@ export function unusedInterfaceNote(world: World<Inputs>, key: string): string |
   if (ip?.spec.target?.kind !== 'VirtualMachine' || world.get('Port', portOf(ip))?.up) return undefined;
   if (ip.bound && !isUnrequested(world, ip)) return undefined;
   return `The address is reserved for VirtualMachine ${ip.spec.target.name}, which does not run or has no interface ${ip.spec.interface}.`;
+}
+
+/** The note on an IP that is only reserved for a running pod. The translation to it stays in place, because Multus can plug the interface in. */
+export function missingInterfaceNote(world: World<Inputs>, key: string): string | undefined {
+  const ip = world.get('IP', key);
+  if (ip?.spec.target?.kind !== 'Pod' || !ip.bound || !isUnrequested(world, ip)) return undefined;
+  const pod = world.get('Pod', podKeyOf(ip));
+  if (!pod || !isRunning(pod) || pod.meta.deleting) return undefined;
+  const attachment = world.get('NetworkAttachment', `${ip.meta.namespace}/${ip.attachment?.name}`);
+  const fix =
+    attachment && isOnRequest(attachment)
+      ? `Request NetworkAttachment ${attachment.meta.name} through Multus`
+      : 'Recreate the pod to give it the interface';
+  return `Pod ${pod.meta.name} runs without ${ip.spec.interface}, so this address leads nowhere. ${fix}.`;
 }
 
 /** Why an address leads where it led before: the target's own address is not in force, for example because its Subnet is refused. */

@@ -30,7 +30,7 @@ import { subnetNetwork } from '../../topology/subnets/subnets.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
 import { floatingBalancers } from './floating-balancers.ts';
-import { idleFamily, unusedInterfaceNote, whyHeld, whyIdle } from './floating-notes.ts';
+import { idleFamily, missingInterfaceNote, unusedInterfaceNote, whyHeld, whyIdle } from './floating-notes.ts';
 
 /** The rows of one floating address. */
 export function floatingRows(context: Northbound, world: World<Inputs>, key: string): Translation {
@@ -147,6 +147,8 @@ function ready(world: World<Inputs>, key: string, ip: IPFacts): Verdict {
       reason: trouble.status === 'False' ? 'GatewayNotReady' : trouble.reason,
       message: `Packets may not reach this address through Gateway ${name}${node === undefined ? '' : ` on node ${node}`} (${trouble.reason}). Ask the network admin to check it.`,
     };
+  const missing = missingInterfaceNote(world, floating.ip);
+  if (missing) return { status: 'False', reason: 'InterfaceMissing', message: missing };
   const unused = unusedInterfaceNote(world, floating.ip);
   if (unused) return { status: 'True', reason: 'Reserved', message: unused };
   const place = node === undefined ? `Through Gateway ${name}.` : `Through Gateway ${name}, on the pod's node ${node}.`;

@@ -120,11 +120,14 @@ function vrrpRows(
 /** `Ready` of a virtual IP. It does not wait for a holder: that is up to the pods. */
 export function virtualReady(world: World<Inputs>, key: string, { spec }: IPFacts): Verdict {
   const holders = new Set(holdersOf(world, key).map(({ pod, node }) => `pod ${pod} on node ${node}`));
-  const message =
-    holders.size > 0
-      ? `Held by ${[...holders].join(' and ')}.`
-      : world.derive(candidatesOf, key).length === 0
-        ? `No pod of this namespace in Subnet ${spec.subnet} matches spec.virtual.podSelector.`
-        : 'No selected pod has announced the addresses yet, by gratuitous ARP or neighbour advertisement.';
+  const message = holders.size > 0 ? `Held by ${[...holders].join(' and ')}.` : whyUnheld(world, key, spec.subnet);
   return { status: 'True', reason: 'Reserved', message };
+}
+
+function whyUnheld(world: World<Inputs>, key: string, subnet: string): string {
+  const candidates = world.derive(candidatesOf, key);
+  if (candidates.length === 0) return `No pod of this namespace in Subnet ${subnet} matches spec.virtual.podSelector.`;
+  if (candidates.every((each) => world.get('IP', each)?.isReserveOnly))
+    return `The selected pods run without their interface in Subnet ${subnet}. Their NetworkAttachment says why.`;
+  return 'No selected pod has announced the addresses yet, by gratuitous ARP or neighbour advertisement.';
 }

@@ -14,7 +14,7 @@ const membersInSubnet: Derivation<Inputs, number, [group: string, namespace: str
     return world.list(ipsOfShare, subnet, namespace).filter((key) => {
       const ip = world.get('IP', key)!;
       const hasPort = world.derive(ipPhase, key) === 'inUse' || ip.spec.target?.kind === 'VirtualMachine';
-      return hasPort && setsOfIP(world, ip).some((each) => each.set === set);
+      return hasPort && !ip.isReserveOnly && setsOfIP(world, ip).some((each) => each.set === set);
     }).length;
   },
 };
