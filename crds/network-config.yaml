@@ -156,6 +156,12 @@ spec:
                           - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
                             message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
                       x-kubernetes-list-type: atomic
+                dropIn:
+                  type: string
+                  description: "Whether the agents may add Subnetes to the other network plugin's CNI configuration with a drop-in file. With Disabled, pods get interfaces only through Multus, from NetworkAttachments with provision: OnRequest. The default is Enabled. The field has an effect only in the role Secondary."
+                  enum:
+                    - Enabled
+                    - Disabled
                 encapsulation:
                   type: string
                   description: The encapsulation of the tunnels between nodes.

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -46,16 +47,33 @@ func beside(command, version string, config map[string]json.RawMessage, stdin []
 		return got.Output, *got.ExitStatus
 	}
 	if command == "DEL" && config["attachment"] != nil {
+		agentOf(config).noteDeletion(os.Getenv("CNI_CONTAINERID"), os.Getenv("CNI_IFNAME"))
 		agentOf(config).ask(command, requestLine(command, stdin), besideDelTimeout)
 	}
 	return nil, 0
+}
+
+// Leaves a note for an agent that is away or still starting, because Multus can unplug an interface of a pod that goes on running.
+// The note has the name of the interface's link on the node (host-interface-name.ts). Only a connected interface gets one (sandbox-copies.ts),
+// so the retries of a waiting pod do not fill the folder.
+func (a agent) noteDeletion(containerID, ifname string) {
+	link := fmt.Sprintf("h%x", sha256.Sum256([]byte(containerID+"/"+ifname)))[:14]
+	state := filepath.Dir(a.socket)
+	if exists(filepath.Join(state, "sandboxes", link)) {
+		os.MkdirAll(filepath.Join(state, "unplugged"), 0o700)
+		os.WriteFile(filepath.Join(state, "unplugged", link), nil, 0o600)
+	}
 }
 
 // The result of ADD is the other plugin's, byte for byte, so it is right in every version of the specification.
 func chained(command, version string, config map[string]json.RawMessage) ([]byte, int) {
 	marks := text(config["marks"], "")
 	mark := markOf(marks, os.Getenv("CNI_ARGS"))
-	isMarked := os.Getenv("CNI_IFNAME") == "eth0" && exists(mark)
+	isExpired := agentOf(config).isGone()
+	if isExpired {
+		leaveLists(marks)
+	}
+	isMarked := !isExpired && os.Getenv("CNI_IFNAME") == "eth0" && exists(mark)
 	if command == "DEL" && isMarked {
 		agentOf(config).ask(command, requestLine(command, []byte(chainedConfig)), besideDelTimeout)
 	}
@@ -109,7 +127,7 @@ func addInterfaces(a agent, version, confFolder, mark string) []byte {
 		switch {
 		case err != nil:
 			told = err.(*failure)
-			told.Msg += ", and the pod's namespace has a NetworkAttachment. Start the agent. If Subnetes was removed, delete " + mark
+			told.Msg += ", and the pod's namespace has a NetworkAttachment. Start the agent. If Subnetes was removed, wait up to 15 minutes or delete " + mark
 		case *got.ExitStatus == 0:
 			refusals <- nil
 			return

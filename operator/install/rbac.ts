@@ -171,8 +171,12 @@ export function rbac(hasBundledOvn = false, role: Role = 'Primary'): readonly Ma
       apiVersion: 'rbac.authorization.k8s.io/v1',
       kind: 'Role',
       metadata: { name: 'subnetes-agent', namespace: systemNamespace, labels: installationLabels },
-      // No other Secret: the keys of OVN's authorities are in the same namespace.
-      rules: [{ ...core(['secrets'], ['list', 'watch']), resourceNames: [passwordsSecret] }],
+      rules: [
+        // No other Secret: the keys of OVN's authorities are in the same namespace.
+        { ...core(['secrets'], ['list', 'watch']), resourceNames: [passwordsSecret] },
+        // A stopping agent asks whether it will have a successor.
+        { apiGroups: ['apps'], resources: ['daemonsets'], verbs: ['get'], resourceNames: ['agent'] },
+      ],
     },
     {
       apiVersion: 'rbac.authorization.k8s.io/v1',

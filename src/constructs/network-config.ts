@@ -18,6 +18,10 @@ export interface NetworkConfigSpecProps {
    */
   readonly nodeSelector?: LabelSelector;
   /**
+   * Whether the agents may add Subnetes to the other network plugin's CNI configuration with a drop-in file. With Disabled, pods get interfaces only through Multus, from NetworkAttachments with provision: OnRequest. The default is Enabled. The field has an effect only in the role Secondary.
+   */
+  readonly dropIn?: 'Enabled' | 'Disabled';
+  /**
    * The encapsulation of the tunnels between nodes. Default: "Geneve".
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';

@@ -11520,10 +11520,14 @@ spec:
                   description: True if the pod of the node's agent has not been ready for 30 seconds, so that Gateways leave the node. The controller writes this field only if the NetworkConfig has the role Secondary. In the role Primary, it sets the Node's condition NetworkUnavailable instead.
                 dropIn:
                   type: string
-                  description: Whether the node's container runtime calls Subnetes after the other network plugin, through a drop-in file. With Unsupported, pods on this node get interfaces only through Multus, and the condition Ready says why. The field is present only if the NetworkConfig has the role Secondary.
+                  description: Whether the node's container runtime calls Subnetes after the other network plugin, through a drop-in file. With Installed, the node has that file whenever a NetworkAttachment needs it. With Unsupported, pods on this node get interfaces only through Multus, and the condition Ready says why. The field is present only if the NetworkConfig has the role Secondary.
                   enum:
                     - Installed
                     - Unsupported
+                markedNamespaces:
+                  type: string
+                  description: The namespaces whose new pods get their interfaces through the node's drop-in file, as short hashes with spaces between them. A NetworkAttachment becomes Ready when the nodes list its namespace. The field is present only if the NetworkConfig has the role Secondary.
+                  maxLength: 500000
                 privateProbes:
                   type: string
                   description: A node has no route into a private Vpc (a Vpc without nodeAttachment). The value Supported means that the kubelet's probes can still reach the pods of private Vpcs. Any other value says why the probes cannot reach them. The field is present only while the node runs a pod that is in a private Vpc and has probes.
@@ -12530,6 +12534,12 @@ spec:
                           - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
                             message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
                       x-kubernetes-list-type: atomic
+                dropIn:
+                  type: string
+                  description: "Whether the agents may add Subnetes to the other network plugin's CNI configuration with a drop-in file. With Disabled, pods get interfaces only through Multus, from NetworkAttachments with provision: OnRequest. The default is Enabled. The field has an effect only in the role Secondary."
+                  enum:
+                    - Enabled
+                    - Disabled
                 encapsulation:
                   type: string
                   description: The encapsulation of the tunnels between nodes.

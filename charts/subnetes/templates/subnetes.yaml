@@ -273,6 +273,14 @@ rules:
       - watch
     resourceNames:
       - bgp-passwords
+  - apiGroups:
+      - apps
+    resources:
+      - daemonsets
+    verbs:
+      - get
+    resourceNames:
+      - agent
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

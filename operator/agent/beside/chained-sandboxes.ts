@@ -1,15 +1,23 @@
 /** The CNI operations when another plugin gives pods eth0. The ADD of eth0 comes through the drop-in file, and all others come from Multus. */
+
 import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
 import type { PodRef } from '../../../src/node/pods/pod-assignment.ts';
 import { type Attachment, CniError, cniCodes } from '../../cni/spec.ts';
 import { type Assignments, whenSeen } from '../pods/await-assignment.ts';
 import type { AddRequest, DelRequest } from '../pods/cni-request.ts';
 import type { Sandboxes } from '../pods/cni-server.ts';
+import { noInterfaceText } from '../pods/requested-interface.ts';
 import type { Ports } from '../pods/sandbox.ts';
 import type { PodSandboxes } from '../pods/sandboxes.ts';
 
 /** containerd can't reload its configuration during an ADD, and starts no pod while it waits to reload. */
 export const ADD_LIMIT_MS = 10_000;
+
+/** An ADD that fails after this long has waited in vain. The executable ends an ADD after two seconds if the runtime must reload. */
+const SLOW_MS = 1_500;
+
+/** Milliseconds for which the retries of such a pod do not wait. Then one retry waits again, which also searches for a refused IP. */
+const IMPATIENT_MS = 5 * 60_000;
 
 /** How {@link ChainedSandboxes} is set up. */
 export interface ChainedSandboxesOptions {
@@ -20,17 +28,29 @@ export interface ChainedSandboxesOptions {
   readonly interfacesOf: (pod: PodRef) => readonly string[] | undefined;
   /** Why the agent may not have heard of a new pod. */
   readonly withoutNews: () => string | undefined;
+  /** The first cause of an interface's lack of addresses, if the conditions show one. */
+  readonly obstacle: (pod: PodRef, ifname: string) => string | undefined;
+  /** Called for a retry that is refused at once, so that the agent goes on watching the pod's IPs. */
+  readonly onRefusedRetry: (pod: PodRef) => void;
+  /** Resolves when the interfaces that Multus has unplugged are released. */
+  readonly releaseUnplugged: () => Promise<void>;
 }
 
 /** The sandboxes of one node. A pod that no NetworkAttachment selects needs neither Open vSwitch nor the controller. */
 export class ChainedSandboxes implements Sandboxes {
   readonly #options: ChainedSandboxesOptions;
+  /** The pods that have waited in vain lately. */
+  readonly #waited = new Set<string>();
 
   constructor(options: ChainedSandboxesOptions) {
     this.#options = options;
   }
 
-  async addChained(request: AddRequest, signal: AbortSignal): Promise<void> {
+  addChained(request: AddRequest, signal: AbortSignal): Promise<void> {
+    return this.#waitingOnce(request, () => this.#addAll(request, signal));
+  }
+
+  async #addAll(request: AddRequest, signal: AbortSignal): Promise<void> {
     const { sandboxes, ports, assignments } = this.#options;
     const endsAt = performance.now() + ADD_LIMIT_MS;
     const added: AddRequest[] = [];
@@ -51,17 +71,21 @@ export class ChainedSandboxes implements Sandboxes {
   }
 
   async add(request: AddRequest, signal: AbortSignal): Promise<Attachment> {
-    if (request.ifname !== mainInterface)
-      return await this.#options.sandboxes.add(request, signal, performance.now() + ADD_LIMIT_MS);
-    throw new CniError(
-      cniCodes.invalidConfiguration,
-      'Subnetes runs beside another network plugin, which gives pods eth0: request an additional interface instead',
-    );
+    if (request.ifname === mainInterface)
+      throw new CniError(
+        cniCodes.invalidConfiguration,
+        'Subnetes runs beside another network plugin, which gives pods eth0: request an additional interface instead',
+      );
+    const { sandboxes, releaseUnplugged } = this.#options;
+    const endsAt = performance.now() + ADD_LIMIT_MS;
+    await releaseUnplugged();
+    return await this.#waitingOnce(request, () => sandboxes.add(request, signal, endsAt));
   }
 
   /** For eth0 it releases all our interfaces of the sandbox. */
   async del(request: DelRequest): Promise<void> {
-    const { sandboxes, ports } = this.#options;
+    const { sandboxes, ports, releaseUnplugged } = this.#options;
+    if (request.ifname !== mainInterface) await releaseUnplugged();
     if (ports.list().some(({ containerId }) => containerId === request.containerId)) await sandboxes.del(request);
   }
 
@@ -74,14 +98,52 @@ export class ChainedSandboxes implements Sandboxes {
   /** A failed STATUS would make the node NotReady. */
   async status(): Promise<void> {}
 
+  /** A waiting ADD holds an address of the other plugin and delays the runtime's reloads. So a retry fails at once while the addresses are missing. */
+  async #waitingOnce<T>(request: AddRequest, add: () => Promise<T>): Promise<T> {
+    const { pod, ifname } = request;
+    const key = [pod.namespace, pod.name, pod.uid, ifname].join('/');
+    const missing = this.#waited.has(key) ? this.#whatIsMissing(request) : undefined;
+    if (missing !== undefined) {
+      this.#options.onRefusedRetry(pod);
+      throw new CniError(cniCodes.tryAgainLater, `pod ${pod.namespace}/${pod.name} still has no network: ${missing}`);
+    }
+    const began = performance.now();
+    try {
+      return await add();
+    } catch (error) {
+      if (performance.now() - began >= SLOW_MS && !this.#waited.has(key)) {
+        this.#waited.add(key);
+        setTimeout(() => this.#waited.delete(key), IMPATIENT_MS).unref();
+      }
+      throw error;
+    }
+  }
+
+  /** What an ADD would have to wait for from the API server or the controller. */
+  #whatIsMissing({ pod, ifname, attachment }: AddRequest): string | undefined {
+    const { assignments, interfacesOf, withoutNews, obstacle } = this.#options;
+    const asked = attachment === undefined ? ifname : assignments.interfaceOf(pod, attachment);
+    if (asked === undefined) return withoutNews() ?? noInterfaceText(pod, attachment!);
+    const interfaces = asked === mainInterface ? interfacesOf(pod) : [asked];
+    if (!interfaces) return this.#unknownPodText(pod);
+    for (const each of interfaces) {
+      const assignment = assignments.of(pod, each);
+      if (assignment.state === 'waiting') return withoutNews() ?? obstacle(pod, each) ?? assignment.text;
+    }
+    return undefined;
+  }
+
   #awaitInterfaces(pod: PodRef, signal: AbortSignal): Promise<readonly string[]> {
-    const { assignments, interfacesOf, withoutNews } = this.#options;
+    const { assignments, interfacesOf } = this.#options;
     return whenSeen(assignments, pod, mainInterface, { signal, lateAfterMs: ADD_LIMIT_MS }, (isLate) => {
       const interfaces = interfacesOf(pod);
       if (interfaces || !isLate) return interfaces;
-      const cause = withoutNews() ?? 'the Subnetes agent has not received the pod from the API server';
-      const text = `it is not known whether a NetworkAttachment selects pod ${pod.namespace}/${pod.name}: ${cause}`;
-      throw new CniError(cniCodes.tryAgainLater, text);
+      throw new CniError(cniCodes.tryAgainLater, this.#unknownPodText(pod));
     });
+  }
+
+  #unknownPodText(pod: PodRef): string {
+    const cause = this.#options.withoutNews() ?? 'the Subnetes agent has not received the pod from the API server';
+    return `it is not known whether a NetworkAttachment selects pod ${pod.namespace}/${pod.name}: ${cause}`;
   }
 }

@@ -1,7 +1,12 @@
-/** Our files in the container runtime's configuration folder, which belongs to another network plugin. That plugin's files are only read. */
-import { existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+/**
+ * Our files in the container runtime's configuration folder, which belongs to another network plugin. That plugin's files are only read.
+ *
+ * The folder of a network's drop-ins is a symbolic link into the folder of the executables. If a node upgrade empties that folder, the drop-in
+ * disappears with our executable, and libcni takes the dangling link for a network without drop-ins (libcni 1.3.0, conf.go, ConfFiles).
+ */
+import { existsSync, renameSync, rmSync, symlinkSync, unlinkSync } from 'node:fs';
+import { cp, lstat, mkdir, readdir, readFile, readlink, rm, rmdir, unlink, writeFile } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
 import { type CniFile, parseCniFile } from '../../../src/node/pods/drop-in.ts';
 import { syncFolder } from '../../process/state-folder.ts';
 import { removeFile, replaceFile } from '../host/replace-file.ts';
@@ -11,9 +16,29 @@ import { pluginName } from '../pods/plugin.ts';
 /** The name of the drop-in, in the folder that is named after the other plugin's network. */
 export const dropInName = '90-subnetes.conf';
 
+/** Whether a runtime reads a file of this name. */
+export const isConfigurationName = (name: string): boolean => /\.(conf|conflist|json)$/.test(name);
+
 /** The names in a folder, sorted; none if the folder is missing. */
 export const namesIn = async (folder: string): Promise<readonly string[]> =>
   ((await readdir(folder).catch(ignoreMissing)) ?? []).sort();
+
+/** The name of our subfolder, both here and beside the executable. */
+const ownFolderName = 'subnetes.d';
+
+/** Whether a folder of drop-ins has another program's files. Our temporary files have the drop-in's name in theirs. */
+const isShared = async (folder: string): Promise<boolean> =>
+  (await namesIn(folder)).some((name) => !name.includes(dropInName));
+
+async function removeIfEmpty(folder: string): Promise<void> {
+  if ((await lstat(folder).catch(ignoreMissing))?.isDirectory() && (await namesIn(folder)).length === 0)
+    await rmdir(folder).catch(ignoreMissing);
+}
+
+/** Removes the drop-ins beside the executable to which no link leads any more. */
+export async function removeLinkTargets(binFolder: string): Promise<void> {
+  await rm(join(binFolder, ownFolderName), { recursive: true, force: true });
+}
 
 /** One configuration folder. */
 export class ConfFolder {
@@ -25,23 +50,26 @@ export class ConfFolder {
 
   constructor(path: string) {
     this.path = resolve(path);
-    this.marks = join(this.path, 'subnetes.d');
+    this.marks = join(this.path, ownFolderName);
   }
 
   /** The files that a runtime reads, in its order. */
   async files(): Promise<readonly CniFile[]> {
     const files: CniFile[] = [];
     for (const name of await namesIn(this.path)) {
-      if (!/\.(conf|conflist|json)$/.test(name)) continue;
+      if (!isConfigurationName(name)) continue;
       const file = parseCniFile(name, await readFile(join(this.path, name), 'utf8').catch(() => ''));
       if (file) files.push(file);
     }
     return files;
   }
 
-  /** The networks that have our drop-in. */
+  /** The networks that have our drop-in or our link. A runtime may still use a drop-in that has disappeared. */
   async networks(): Promise<readonly string[]> {
-    return (await namesIn(this.path)).filter((name) => existsSync(join(this.path, name, dropInName)));
+    const networks: string[] = [];
+    for (const name of await namesIn(this.path))
+      if (existsSync(join(this.path, name, dropInName)) || (await this.#targetOf(name))) networks.push(name);
+    return networks;
   }
 
   async setMarks(namespaces: readonly string[]): Promise<void> {
@@ -54,14 +82,19 @@ export class ConfFolder {
   }
 
   /** Writes the drop-ins that are missing or differ. */
-  async writeDropIns(networks: readonly string[], agent: { socket: string; node: string }): Promise<void> {
+  async writeDropIns(
+    networks: readonly string[],
+    binFolder: string,
+    agent: { socket: string; node: string },
+  ): Promise<void> {
     const text = `${JSON.stringify({ type: pluginName, ...agent, marks: this.marks }, undefined, 2)}\n`;
     try {
       for (const network of networks) {
-        const file = join(this.path, network, dropInName);
-        if ((await readFile(file, 'utf8').catch(ignoreMissing)) === text) continue;
-        await replaceFile(file, text, 0o644);
-        this.#needsReload = true;
+        const target = resolve(binFolder, ownFolderName, network);
+        const isLinked = await this.#mayLink(network);
+        if (!isLinked) await this.#unlink(network);
+        await this.#write(join(isLinked ? target : join(this.path, network), dropInName), text);
+        if (isLinked) await this.#link(network, target);
       }
     } finally {
       await this.#reload();
@@ -74,12 +107,62 @@ export class ConfFolder {
       if (kept.includes(network)) continue;
       const folder = join(this.path, network);
       this.#needsReload = true;
+      await this.#unlink(network);
       await removeFile(join(folder, dropInName));
       // After a power cut, the drop-in must not come back without the executable.
       await syncFolder(folder).catch(ignoreMissing);
-      if ((await namesIn(folder)).length === 0) await rmdir(folder).catch(ignoreMissing);
+      await removeIfEmpty(folder);
     }
     await this.#reload();
+  }
+
+  async #write(file: string, text: string): Promise<void> {
+    if ((await readFile(file, 'utf8').catch(ignoreMissing)) === text) return;
+    await replaceFile(file, text, 0o644);
+    this.#needsReload = true;
+  }
+
+  /** Where our link of a network leads; `undefined` if the network has none. */
+  async #targetOf(network: string): Promise<string | undefined> {
+    const target = await readlink(join(this.path, network)).catch(() => undefined);
+    return target?.endsWith(`/${ownFolderName}/${network}`) ? target : undefined;
+  }
+
+  /** Another program's files must not disappear with ours. A runtime would read a link that is named like a configuration file. */
+  async #mayLink(network: string): Promise<boolean> {
+    const folder = join(this.path, network);
+    if (isConfigurationName(network) || (await isShared(folder))) return false;
+    const found = await lstat(folder).catch(ignoreMissing);
+    return !found || found.isDirectory() || (await this.#targetOf(network)) !== undefined;
+  }
+
+  async #link(network: string, target: string): Promise<void> {
+    if ((await this.#targetOf(network)) === target) return;
+    const folder = join(this.path, network);
+    this.#needsReload = true;
+    // Earlier releases made a plain folder. No pause may follow its removal, because a pod that starts in between gets no interface.
+    if (await this.#targetOf(network)) unlinkSync(folder);
+    else rmSync(folder, { recursive: true, force: true });
+    symlinkSync(target, folder);
+    await syncFolder(this.path);
+  }
+
+  /** Removes our link of a network. If another program has written files through the link, a plain folder replaces it. */
+  async #unlink(network: string): Promise<void> {
+    const target = await this.#targetOf(network);
+    if (target === undefined) return;
+    const folder = join(this.path, network);
+    this.#needsReload = true;
+    if (await isShared(target)) {
+      const copy = join(this.path, '.subnetes-copy');
+      await rm(copy, { recursive: true, force: true });
+      await cp(target, copy, { recursive: true, verbatimSymlinks: true });
+      unlinkSync(folder);
+      renameSync(copy, folder);
+    } else await unlink(folder).catch(ignoreMissing);
+    await syncFolder(this.path);
+    await rm(target, { recursive: true, force: true });
+    await removeIfEmpty(dirname(target));
   }
 
   /** Runtimes watch only the folder itself. containerd reloads when a file is removed there, and CRI-O when one is created. An empty file needs no space. */

@@ -1,7 +1,8 @@
 /**
  * Keeps the executable, the marks and the drop-in files on a node, in this order. A drop-in without the executable stops every new pod, so
- * that state is repaired without waiting for the API server or Open vSwitch.
+ * that state is repaired without waiting for the API server or Open vSwitch. A node without marks has no drop-in.
  */
+
 import { existsSync, type FSWatcher, statSync, watch } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -13,7 +14,8 @@ import { cniVersions } from '../../cni/spec.ts';
 import { replaceFile } from '../host/replace-file.ts';
 import { Retrigger } from '../host/retrigger.ts';
 import { confFolderOf, installBeside, pluginName, roleFileName } from '../pods/plugin.ts';
-import { ConfFolder, namesIn } from './conf-folder.ts';
+import { ConfFolder, isConfigurationName, namesIn } from './conf-folder.ts';
+import { graceMs, setDeadline } from './expiry.ts';
 import { PluginFolderCheck } from './plugin-folder.ts';
 
 /** Milliseconds between two checks of the files. Changes of the other plugin's lists are noticed at once. */
@@ -47,6 +49,8 @@ export class DropIns {
   #namespaces: readonly string[] | undefined;
   /** Identifies the executable that was last compared with the source. */
   #installed: string | undefined;
+  /** The networks that have been found fit for a drop-in. A restart of the other plugin or of the runtime does not put them in doubt. */
+  #suitable: readonly string[] = [];
   readonly #check = new PluginFolderCheck();
   #reported: AgentInputs['DropIn'] | undefined;
   #poll: NodeJS.Timeout | undefined;
@@ -64,7 +68,7 @@ export class DropIns {
       this.#options.log.warn('cannot watch the CNI configuration; polling', { error });
     try {
       this.#watcher = watch(this.#folder.path, (_event, name) => {
-        if (/\.(conf|conflist|json)$/.test(name ?? '')) this.#due.raise();
+        if (isConfigurationName(name ?? '')) this.#due.raise();
       }).on('error', onError);
     } catch (error) {
       onError(error);
@@ -78,7 +82,7 @@ export class DropIns {
     this.#due.raise();
   }
 
-  /** The files stay, so that selected pods wait for the next agent. */
+  /** The files stay, so that selected pods wait for the next agent until the files expire. */
   async stop(): Promise<void> {
     clearInterval(this.#poll);
     this.#watcher?.close();
@@ -95,10 +99,11 @@ export class DropIns {
       const reason = String(error).replace(/\.[0-9a-f]{12}'/, "'");
       return { cause: `the agent cannot write its CNI files (${reason}). Check the node's disk.`, isFault: true };
     });
-    if ((!namespaces && !problem) || equal({ problem }, this.#reported)) return;
-    this.#reported = { problem };
+    const facts = { problem, marked: problem ? [] : (namespaces ?? []) };
+    if ((!namespaces && !problem) || equal(facts, this.#reported)) return;
+    this.#reported = facts;
     if (problem) this.#options.log.warn('the container runtime does not call the CNI plugin', { cause: problem.cause });
-    this.#options.onFacts({ problem });
+    this.#options.onFacts(facts);
   }
 
   async #writeFiles(namespaces: readonly string[] | undefined): Promise<DropInProblem | undefined> {
@@ -109,20 +114,26 @@ export class DropIns {
       await folder.removeDropIns();
       return { cause: 'an uninstallation has begun. Finish it, or restart the agent.', isFault: true };
     }
-    const present = await folder.networks();
+    const present = [...new Set([...(await folder.networks()), ...this.#suitable])];
     // A new agent writes nothing until it has compared its role with that of the NetworkConfig.
     if (namespaces || present.length > 0) await this.#keepExecutable();
     if (!namespaces) return undefined;
     if (!existsSync(socket)) await listenAgain();
+    await setDeadline(socket, graceMs.usual);
     const place = { confFolder: folder.path, binFolder, root, runtime: this.#options.runtime() };
     const executables = new Set(await namesIn(binFolder));
     const plan = planDropIns({ ...place, files: await folder.files(), executables, present, versions: cniVersions });
-    await folder.removeDropIns(plan.networks);
+    const needed = namespaces.length > 0 ? plan.networks : [];
+    await folder.removeDropIns(needed);
     await folder.setMarks(namespaces);
     const doubt = plan.networks.length > 0 ? await this.#check.problem(place) : undefined;
-    if (doubt && !doubt.isUncertain) await folder.removeDropIns();
+    if (doubt && !doubt.isUncertain) {
+      this.#suitable = [];
+      await folder.removeDropIns();
+    }
     if (doubt && !(doubt.isUncertain && present.length > 0)) return { cause: doubt.cause, isFault: true };
-    await folder.writeDropIns(plan.networks, { socket, node });
+    this.#suitable = plan.networks;
+    await folder.writeDropIns(needed, binFolder, { socket, node });
     return plan.problem;
   }
 

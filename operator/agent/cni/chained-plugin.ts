@@ -1,11 +1,15 @@
 /** Serves the container runtime beside another network plugin. */
+
 import { dirname } from 'node:path';
+import { systemNamespace } from '../../../src/api/index.ts';
 import type { CoreObject } from '../../../src/model/kubernetes/kubernetes-objects.ts';
 import { local } from '../../../src/node/facts.ts';
 import { markedNamespaces } from '../../../src/node/pods/beside.ts';
 import { ChainedSandboxes } from '../beside/chained-sandboxes.ts';
 import { DropIns } from '../beside/drop-ins.ts';
 import { EndedSandboxes } from '../beside/ended-sandboxes.ts';
+import { graceMs, hasDaemonSet, setDeadline } from '../beside/expiry.ts';
+import { UnpluggedInterfaces } from '../beside/unplugged-interfaces.ts';
 import { rememberSetting } from '../host/original-settings.ts';
 import type { StoreAssignments } from '../pods/assignments.ts';
 import { CniServer } from '../pods/cni-server.ts';
@@ -15,14 +19,23 @@ import type { Core, Task } from '../task.ts';
 
 /** The part of the task `pods` that differs from the primary plugin's. */
 export function chainedPlugin(core: Core, sandboxes: PodSandboxes, assignments: StoreAssignments): Task {
-  const { options, node, store, ports, followed, readiness, kernel, log } = core;
+  const { options, node, client, store, ports, followed, readiness, kernel, log } = core;
   let hasAttachments = false;
+  /** An agent that no DaemonSet has started can't tell whether it will have a successor. */
+  let hadDaemonSet: Promise<boolean | undefined> | undefined;
+  const isBeingRemoved = async (): Promise<boolean> =>
+    store.world.get('Namespace', systemNamespace)?.deleting === true ||
+    ((await hadDaemonSet) === true && (await hasDaemonSet(client)) === false);
+  const unplugged = new UnpluggedInterfaces(options.cniSocket, ports, sandboxes, log);
   const chained = new ChainedSandboxes({
     sandboxes,
     ports,
     assignments,
     interfacesOf: (pod) => (hasAttachments ? assignments.interfacesAtStart(pod) : undefined),
     withoutNews: () => readiness.withoutRecentNews,
+    obstacle: (pod, ifname) => assignments.obstacle(pod, ifname),
+    onRefusedRetry: ({ namespace }) => core.watches.lookIn(namespace),
+    releaseUnplugged: () => unplugged.release(),
   });
   const server = new CniServer({ path: options.cniSocket, sandboxes: chained, log });
   const ended = new EndedSandboxes(ports, sandboxes, log);
@@ -43,6 +56,7 @@ export function chainedPlugin(core: Core, sandboxes: PodSandboxes, assignments: 
     (world) => world.derive(markedNamespaces, ''),
     (namespaces) => {
       hasAttachments = true;
+      hadDaemonSet ??= hasDaemonSet(client);
       dropIns.want(namespaces);
     },
   );
@@ -56,8 +70,14 @@ export function chainedPlugin(core: Core, sandboxes: PodSandboxes, assignments: 
       await server.listen();
       await dropIns.start();
     },
-    run: () => ended.start(),
+    run() {
+      ended.start();
+      unplugged.start();
+    },
     linkChanged: (line) => ended.receive(line),
-    stop: () => Promise.all([server.close(), dropIns.stop(), ended.stop()]),
+    async stop() {
+      await Promise.all([server.close(), dropIns.stop(), ended.stop(), unplugged.stop()]);
+      if (await isBeingRemoved()) await setDeadline(options.cniSocket, graceMs.afterRemoval);
+    },
   };
 }

@@ -29,10 +29,13 @@ export function requestedInterface(
     const ipInterface = assignments.interfaceOf(pod, attachment);
     if (ipInterface !== undefined) return { ...request, ipInterface };
     if (!isLate) return undefined;
-    const text = `NetworkAttachment ${attachment} gives pod ${pod.namespace}/${pod.name} no interface: create one of this name in namespace ${pod.namespace} that selects the pod, with provision: OnRequest, or correct "attachment" in the NetworkAttachmentDefinition. If there is one, check that the Subnetes controller runs`;
-    throw new CniError(cniCodes.refused, text);
+    throw new CniError(cniCodes.refused, noInterfaceText(pod, attachment));
   });
 }
+
+/** The message for a request that no IP answers. */
+export const noInterfaceText = (pod: AddRequest['pod'], attachment: string): string =>
+  `NetworkAttachment ${attachment} gives pod ${pod.namespace}/${pod.name} no interface: create one of this name in namespace ${pod.namespace} that selects the pod, with provision: OnRequest, or correct "attachment" in the NetworkAttachmentDefinition. If there is one, check that the Subnetes controller runs`;
 
 /** Resolves when the interface's IP has the MAC and the addresses that the pod has requested from Multus, and rejects if it keeps other ones. */
 export async function awaitRequestedAddressing(

@@ -1,7 +1,9 @@
 /** Gives a command's temporary pods an interface of ours, in a cluster whose eth0 belongs to another network plugin. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import { apiVersion, type Condition, findCondition, kinds, type NodeNetwork } from '../../../src/api/index.ts';
 import { attachmentDefinitions, networksAnnotation } from '../../../src/model/kubernetes/multus.ts';
+import { lacksMark, markOf } from '../../../src/model/namespace-marks.ts';
 import { UsageError } from '../errors.ts';
 import { type Api, unlessForbidden, unlessMissing } from './api.ts';
 import type { TemporaryPod } from './temporary-pods.ts';
@@ -19,7 +21,7 @@ export interface TemporaryInterface {
   readonly services?: readonly string[];
 }
 
-/** Seconds that the controller gets to accept the NetworkAttachment. */
+/** Seconds that the controller gets to accept the NetworkAttachment, and the agents to see it. */
 const ACCEPT_SECONDS = 60;
 
 /** Whether the container runtime of one of the nodes ignores our drop-in file. */
@@ -68,6 +70,27 @@ export async function attachTemporarily(
         `NetworkAttachment ${namespace}/${name} does not work: ${unmet[0]?.message ?? 'the controller does not answer'}`,
       );
     await delay(200, undefined, { signal });
+  }
+}
+
+/** Waits until new pods of a namespace get their interfaces on some nodes. @throws UsageError */
+export async function awaitMarkedNodes(
+  api: Api,
+  namespace: string,
+  nodes: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const deadline = performance.now() + ACCEPT_SECONDS * 1000;
+  for (const node of nodes) {
+    while (
+      lacksMark(((await api.find(kinds.NodeNetwork, node)) as NodeNetwork | undefined)?.status, markOf(namespace))
+    ) {
+      if (performance.now() > deadline)
+        throw new UsageError(
+          `the agent on node ${node} has not seen the NetworkAttachment in namespace ${namespace}: see "subnetes status"`,
+        );
+      await delay(200, undefined, { signal });
+    }
   }
 }
 

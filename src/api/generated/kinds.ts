@@ -416,7 +416,7 @@ export const specFields: { readonly [K in KindName]: string } = {
   NodeKey: 'address generation keys publicKey',
   NodeFlows: 'intervalMilliseconds newestReader',
   NetworkConfig:
-    'address agent bfd cidrs clearTraffic clusterDomain clusterName clusterServices collectors compatibility connectionsPerPod database direction dns encapsulation encryption endpoints externalIPs flowHistoryMinutes hybridOverlay interface joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring misplacedPods mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs nodeMirror nodeSelector northbound operator podCidrs policyEnforcement policyRanges port quarantineSeconds retentionSeconds role routedShortcut service serviceCidrs sessionsPerNamespace southbound subnet tlsSecret values vni',
+    'address agent bfd cidrs clearTraffic clusterDomain clusterName clusterServices collectors compatibility connectionsPerPod database direction dns dropIn encapsulation encryption endpoints externalIPs flowHistoryMinutes hybridOverlay interface joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring misplacedPods mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs nodeMirror nodeSelector northbound operator podCidrs policyEnforcement policyRanges port quarantineSeconds retentionSeconds role routedShortcut service serviceCidrs sessionsPerNamespace southbound subnet tlsSecret values vni',
   Inspection:
     'flows follow from kind name namespace object packet pod port protocol selector sinceSeconds to verdict vpc',
 };

@@ -3424,9 +3424,13 @@ export interface NodeNetworkStatus {
    */
   readonly agentAway?: boolean;
   /**
-   * Whether the node's container runtime calls Subnetes after the other network plugin, through a drop-in file. With Unsupported, pods on this node get interfaces only through Multus, and the condition Ready says why. The field is present only if the NetworkConfig has the role Secondary.
+   * Whether the node's container runtime calls Subnetes after the other network plugin, through a drop-in file. With Installed, the node has that file whenever a NetworkAttachment needs it. With Unsupported, pods on this node get interfaces only through Multus, and the condition Ready says why. The field is present only if the NetworkConfig has the role Secondary.
    */
   readonly dropIn?: 'Installed' | 'Unsupported';
+  /**
+   * The namespaces whose new pods get their interfaces through the node's drop-in file, as short hashes with spaces between them. A NetworkAttachment becomes Ready when the nodes list its namespace. The field is present only if the NetworkConfig has the role Secondary.
+   */
+  readonly markedNamespaces?: string;
   /**
    * A node has no route into a private Vpc (a Vpc without nodeAttachment). The value Supported means that the kubelet's probes can still reach the pods of private Vpcs. Any other value says why the probes cannot reach them. The field is present only while the node runs a pod that is in a private Vpc and has probes.
    */
@@ -4019,6 +4023,10 @@ export interface NetworkConfigSpec {
    * In the role Secondary, the nodes on which Subnetes runs. The default is all nodes. Change it only with subnetes install --nodes or the Helm value nodes, which also place the pods of Subnetes.
    */
   readonly nodeSelector?: LabelSelector;
+  /**
+   * Whether the agents may add Subnetes to the other network plugin's CNI configuration with a drop-in file. With Disabled, pods get interfaces only through Multus, from NetworkAttachments with provision: OnRequest. The default is Enabled. The field has an effect only in the role Secondary.
+   */
+  readonly dropIn?: 'Enabled' | 'Disabled';
   /**
    * The encapsulation of the tunnels between nodes. Default: "Geneve".
    */

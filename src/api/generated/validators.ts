@@ -43505,6 +43505,7 @@ const schema32 = {
           required: [],
           additionalProperties: false,
         },
+        dropIn: { type: 'string', enum: ['Enabled', 'Disabled'] },
         encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
         encryption: { type: 'string', enum: ['Enabled', 'Disabled'] },
         hybridOverlay: {
@@ -44295,12 +44296,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.encapsulation !== undefined) {
-          const data14 = data3.encapsulation;
+        if (data3.dropIn !== undefined) {
+          const data14 = data3.dropIn;
           if (typeof data14 !== 'string') {
             const err35 = {
-              instancePath: instancePath + '/spec/encapsulation',
-              schemaPath: '#/properties/spec/properties/encapsulation/type',
+              instancePath: instancePath + '/spec/dropIn',
+              schemaPath: '#/properties/spec/properties/dropIn/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -44312,12 +44313,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data14 === 'Geneve' || data14 === 'VXLAN')) {
+          if (!(data14 === 'Enabled' || data14 === 'Disabled')) {
             const err36 = {
-              instancePath: instancePath + '/spec/encapsulation',
-              schemaPath: '#/properties/spec/properties/encapsulation/enum',
+              instancePath: instancePath + '/spec/dropIn',
+              schemaPath: '#/properties/spec/properties/dropIn/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.encapsulation.enum },
+              params: { allowedValues: schema32.properties.spec.properties.dropIn.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -44328,12 +44329,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.encryption !== undefined) {
-          const data15 = data3.encryption;
+        if (data3.encapsulation !== undefined) {
+          const data15 = data3.encapsulation;
           if (typeof data15 !== 'string') {
             const err37 = {
-              instancePath: instancePath + '/spec/encryption',
-              schemaPath: '#/properties/spec/properties/encryption/type',
+              instancePath: instancePath + '/spec/encapsulation',
+              schemaPath: '#/properties/spec/properties/encapsulation/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -44345,12 +44346,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data15 === 'Enabled' || data15 === 'Disabled')) {
+          if (!(data15 === 'Geneve' || data15 === 'VXLAN')) {
             const err38 = {
-              instancePath: instancePath + '/spec/encryption',
-              schemaPath: '#/properties/spec/properties/encryption/enum',
+              instancePath: instancePath + '/spec/encapsulation',
+              schemaPath: '#/properties/spec/properties/encapsulation/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.encryption.enum },
+              params: { allowedValues: schema32.properties.spec.properties.encapsulation.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -44361,11 +44362,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.encryption !== undefined) {
+          const data16 = data3.encryption;
+          if (typeof data16 !== 'string') {
+            const err39 = {
+              instancePath: instancePath + '/spec/encryption',
+              schemaPath: '#/properties/spec/properties/encryption/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err39];
+            } else {
+              vErrors.push(err39);
+            }
+            errors++;
+          }
+          if (!(data16 === 'Enabled' || data16 === 'Disabled')) {
+            const err40 = {
+              instancePath: instancePath + '/spec/encryption',
+              schemaPath: '#/properties/spec/properties/encryption/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.encryption.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err40];
+            } else {
+              vErrors.push(err40);
+            }
+            errors++;
+          }
+        }
         if (data3.hybridOverlay !== undefined) {
-          const data16 = data3.hybridOverlay;
-          if (data16 && typeof data16 == 'object' && !Array.isArray(data16)) {
-            if (data16.subnet === undefined) {
-              const err39 = {
+          const data17 = data3.hybridOverlay;
+          if (data17 && typeof data17 == 'object' && !Array.isArray(data17)) {
+            if (data17.subnet === undefined) {
+              const err41 = {
                 instancePath: instancePath + '/spec/hybridOverlay',
                 schemaPath: '#/properties/spec/properties/hybridOverlay/required',
                 keyword: 'required',
@@ -44373,14 +44407,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'subnet' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err39];
+                vErrors = [err41];
               } else {
-                vErrors.push(err39);
+                vErrors.push(err41);
               }
               errors++;
             }
-            if (data16.port === undefined) {
-              const err40 = {
+            if (data17.port === undefined) {
+              const err42 = {
                 instancePath: instancePath + '/spec/hybridOverlay',
                 schemaPath: '#/properties/spec/properties/hybridOverlay/required',
                 keyword: 'required',
@@ -44388,13 +44422,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'port' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err40];
+                vErrors = [err42];
               } else {
-                vErrors.push(err40);
+                vErrors.push(err42);
               }
               errors++;
             }
-            for (const key5 in data16) {
+            for (const key5 in data17) {
               if (
                 !(
                   key5 === 'agent' ||
@@ -44405,45 +44439,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   key5 === 'clearTraffic'
                 )
               ) {
-                const err41 = {
+                const err43 = {
                   instancePath: instancePath + '/spec/hybridOverlay',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key5 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err41];
-                } else {
-                  vErrors.push(err41);
-                }
-                errors++;
-              }
-            }
-            if (data16.agent !== undefined) {
-              const data17 = data16.agent;
-              if (typeof data17 !== 'string') {
-                const err42 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/agent',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err42];
-                } else {
-                  vErrors.push(err42);
-                }
-                errors++;
-              }
-              if (!(data17 === 'Flannel' || data17 === 'OVNKubernetes')) {
-                const err43 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/agent',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.agent.enum },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err43];
@@ -44453,31 +44454,30 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data16.subnet !== undefined) {
-              const data18 = data16.subnet;
-              if (typeof data18 === 'string') {
-                if (data18.length > 63) {
-                  const err44 = {
-                    instancePath: instancePath + '/spec/hybridOverlay/subnet',
-                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 63 },
-                    message: 'must NOT have more than 63 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err44];
-                  } else {
-                    vErrors.push(err44);
-                  }
-                  errors++;
-                }
-              } else {
-                const err45 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/subnet',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/type',
+            if (data17.agent !== undefined) {
+              const data18 = data17.agent;
+              if (typeof data18 !== 'string') {
+                const err44 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/agent',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err44];
+                } else {
+                  vErrors.push(err44);
+                }
+                errors++;
+              }
+              if (!(data18 === 'Flannel' || data18 === 'OVNKubernetes')) {
+                const err45 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/agent',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.agent.enum },
+                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err45];
@@ -44487,10 +44487,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data16.vni !== undefined) {
-              const data19 = data16.vni;
-              if (!(typeof data19 == 'number' && !(data19 % 1) && !isNaN(data19) && isFinite(data19))) {
-                const err46 = {
+            if (data17.subnet !== undefined) {
+              const data19 = data17.subnet;
+              if (typeof data19 === 'string') {
+                if (data19.length > 63) {
+                  const err46 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/subnet',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 63 },
+                    message: 'must NOT have more than 63 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err46];
+                  } else {
+                    vErrors.push(err46);
+                  }
+                  errors++;
+                }
+              } else {
+                const err47 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/subnet',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err47];
+                } else {
+                  vErrors.push(err47);
+                }
+                errors++;
+              }
+            }
+            if (data17.vni !== undefined) {
+              const data20 = data17.vni;
+              if (!(typeof data20 == 'number' && !(data20 % 1) && !isNaN(data20) && isFinite(data20))) {
+                const err48 = {
                   instancePath: instancePath + '/spec/hybridOverlay/vni',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/type',
                   keyword: 'type',
@@ -44498,15 +44532,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err46];
+                  vErrors = [err48];
                 } else {
-                  vErrors.push(err46);
+                  vErrors.push(err48);
                 }
                 errors++;
               }
-              if (typeof data19 == 'number' && isFinite(data19)) {
-                if (data19 > 16777215 || isNaN(data19)) {
-                  const err47 = {
+              if (typeof data20 == 'number' && isFinite(data20)) {
+                if (data20 > 16777215 || isNaN(data20)) {
+                  const err49 = {
                     instancePath: instancePath + '/spec/hybridOverlay/vni',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/maximum',
                     keyword: 'maximum',
@@ -44514,54 +44548,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 16777215',
                   };
                   if (vErrors === null) {
-                    vErrors = [err47];
+                    vErrors = [err49];
                   } else {
-                    vErrors.push(err47);
+                    vErrors.push(err49);
                   }
                   errors++;
                 }
-                if (data19 < 1 || isNaN(data19)) {
-                  const err48 = {
+                if (data20 < 1 || isNaN(data20)) {
+                  const err50 = {
                     instancePath: instancePath + '/spec/hybridOverlay/vni',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 1 },
                     message: 'must be >= 1',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err48];
-                  } else {
-                    vErrors.push(err48);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data16.port !== undefined) {
-              const data20 = data16.port;
-              if (!(typeof data20 == 'number' && !(data20 % 1) && !isNaN(data20) && isFinite(data20))) {
-                const err49 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/port',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err49];
-                } else {
-                  vErrors.push(err49);
-                }
-                errors++;
-              }
-              if (typeof data20 == 'number' && isFinite(data20)) {
-                if (data20 > 65535 || isNaN(data20)) {
-                  const err50 = {
-                    instancePath: instancePath + '/spec/hybridOverlay/port',
-                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 65535 },
-                    message: 'must be <= 65535',
                   };
                   if (vErrors === null) {
                     vErrors = [err50];
@@ -44570,33 +44569,33 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data20 < 1 || isNaN(data20)) {
-                  const err51 = {
-                    instancePath: instancePath + '/spec/hybridOverlay/port',
-                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 1 },
-                    message: 'must be >= 1',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err51];
-                  } else {
-                    vErrors.push(err51);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data16.endpoints !== undefined) {
-              const data21 = data16.endpoints;
-              if (Array.isArray(data21)) {
-                if (data21.length > 64) {
+            if (data17.port !== undefined) {
+              const data21 = data17.port;
+              if (!(typeof data21 == 'number' && !(data21 % 1) && !isNaN(data21) && isFinite(data21))) {
+                const err51 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/port',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err51];
+                } else {
+                  vErrors.push(err51);
+                }
+                errors++;
+              }
+              if (typeof data21 == 'number' && isFinite(data21)) {
+                if (data21 > 65535 || isNaN(data21)) {
                   const err52 = {
-                    instancePath: instancePath + '/spec/hybridOverlay/endpoints',
-                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/maxItems',
-                    keyword: 'maxItems',
-                    params: { limit: 64 },
-                    message: 'must NOT have more than 64 items',
+                    instancePath: instancePath + '/spec/hybridOverlay/port',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 65535 },
+                    message: 'must be <= 65535',
                   };
                   if (vErrors === null) {
                     vErrors = [err52];
@@ -44605,13 +44604,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data21.length < 1) {
+                if (data21 < 1 || isNaN(data21)) {
                   const err53 = {
-                    instancePath: instancePath + '/spec/hybridOverlay/endpoints',
-                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/minItems',
-                    keyword: 'minItems',
-                    params: { limit: 1 },
-                    message: 'must NOT have fewer than 1 items',
+                    instancePath: instancePath + '/spec/hybridOverlay/port',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
                   };
                   if (vErrors === null) {
                     vErrors = [err53];
@@ -44620,47 +44619,52 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                const len2 = data21.length;
+              }
+            }
+            if (data17.endpoints !== undefined) {
+              const data22 = data17.endpoints;
+              if (Array.isArray(data22)) {
+                if (data22.length > 64) {
+                  const err54 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/endpoints',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err54];
+                  } else {
+                    vErrors.push(err54);
+                  }
+                  errors++;
+                }
+                if (data22.length < 1) {
+                  const err55 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/endpoints',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err55];
+                  } else {
+                    vErrors.push(err55);
+                  }
+                  errors++;
+                }
+                const len2 = data22.length;
                 for (let i2 = 0; i2 < len2; i2++) {
-                  const data22 = data21[i2];
-                  if (data22 && typeof data22 == 'object' && !Array.isArray(data22)) {
-                    if (data22.name === undefined) {
-                      const err54 = {
+                  const data23 = data22[i2];
+                  if (data23 && typeof data23 == 'object' && !Array.isArray(data23)) {
+                    if (data23.name === undefined) {
+                      const err56 = {
                         instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
                         schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
                         keyword: 'required',
                         params: { missingProperty: 'name' },
                         message: "must have required property '" + 'name' + "'",
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err54];
-                      } else {
-                        vErrors.push(err54);
-                      }
-                      errors++;
-                    }
-                    if (data22.address === undefined) {
-                      const err55 = {
-                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
-                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'address' },
-                        message: "must have required property '" + 'address' + "'",
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err55];
-                      } else {
-                        vErrors.push(err55);
-                      }
-                      errors++;
-                    }
-                    if (data22.mac === undefined) {
-                      const err56 = {
-                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
-                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'mac' },
-                        message: "must have required property '" + 'mac' + "'",
                       };
                       if (vErrors === null) {
                         vErrors = [err56];
@@ -44669,13 +44673,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    if (data22.cidrs === undefined) {
+                    if (data23.address === undefined) {
                       const err57 = {
                         instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
                         schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
                         keyword: 'required',
-                        params: { missingProperty: 'cidrs' },
-                        message: "must have required property '" + 'cidrs' + "'",
+                        params: { missingProperty: 'address' },
+                        message: "must have required property '" + 'address' + "'",
                       };
                       if (vErrors === null) {
                         vErrors = [err57];
@@ -44684,51 +44688,45 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    for (const key6 in data22) {
+                    if (data23.mac === undefined) {
+                      const err58 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
+                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'mac' },
+                        message: "must have required property '" + 'mac' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err58];
+                      } else {
+                        vErrors.push(err58);
+                      }
+                      errors++;
+                    }
+                    if (data23.cidrs === undefined) {
+                      const err59 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
+                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'cidrs' },
+                        message: "must have required property '" + 'cidrs' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err59];
+                      } else {
+                        vErrors.push(err59);
+                      }
+                      errors++;
+                    }
+                    for (const key6 in data23) {
                       if (!(key6 === 'name' || key6 === 'address' || key6 === 'mac' || key6 === 'cidrs')) {
-                        const err58 = {
+                        const err60 = {
                           instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
                           schemaPath:
                             '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/additionalProperties',
                           keyword: 'additionalProperties',
                           params: { additionalProperty: key6 },
                           message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err58];
-                        } else {
-                          vErrors.push(err58);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data22.name !== undefined) {
-                      const data23 = data22.name;
-                      if (typeof data23 === 'string') {
-                        if (data23.length > 63) {
-                          const err59 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/name',
-                            schemaPath:
-                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 63 },
-                            message: 'must NOT have more than 63 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err59];
-                          } else {
-                            vErrors.push(err59);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err60 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/name',
-                          schemaPath:
-                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
                         };
                         if (vErrors === null) {
                           vErrors = [err60];
@@ -44738,17 +44736,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data22.address !== undefined) {
-                      const data24 = data22.address;
+                    if (data23.name !== undefined) {
+                      const data24 = data23.name;
                       if (typeof data24 === 'string') {
-                        if (data24.length > 64) {
+                        if (data24.length > 63) {
                           const err61 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/address',
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/name',
                             schemaPath:
-                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/maxLength',
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/maxLength',
                             keyword: 'maxLength',
-                            params: { limit: 64 },
-                            message: 'must NOT have more than 64 characters',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err61];
@@ -44759,9 +44757,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err62 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/address',
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/name',
                           schemaPath:
-                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/type',
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -44774,17 +44772,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data22.mac !== undefined) {
-                      const data25 = data22.mac;
+                    if (data23.address !== undefined) {
+                      const data25 = data23.address;
                       if (typeof data25 === 'string') {
-                        if (data25.length > 32) {
+                        if (data25.length > 64) {
                           const err63 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/mac',
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/address',
                             schemaPath:
-                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/maxLength',
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/maxLength',
                             keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err63];
@@ -44795,9 +44793,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err64 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/mac',
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/address',
                           schemaPath:
-                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/type',
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -44810,17 +44808,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data22.cidrs !== undefined) {
-                      const data26 = data22.cidrs;
-                      if (Array.isArray(data26)) {
-                        if (data26.length > 16) {
+                    if (data23.mac !== undefined) {
+                      const data26 = data23.mac;
+                      if (typeof data26 === 'string') {
+                        if (data26.length > 32) {
                           const err65 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs',
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/mac',
                             schemaPath:
-                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/maxItems',
-                            keyword: 'maxItems',
-                            params: { limit: 16 },
-                            message: 'must NOT have more than 16 items',
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err65];
@@ -44829,8 +44827,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           }
                           errors++;
                         }
-                        if (data26.length < 1) {
-                          const err66 = {
+                      } else {
+                        const err66 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/mac',
+                          schemaPath:
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err66];
+                        } else {
+                          vErrors.push(err66);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data23.cidrs !== undefined) {
+                      const data27 = data23.cidrs;
+                      if (Array.isArray(data27)) {
+                        if (data27.length > 16) {
+                          const err67 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs',
+                            schemaPath:
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err67];
+                          } else {
+                            vErrors.push(err67);
+                          }
+                          errors++;
+                        }
+                        if (data27.length < 1) {
+                          const err68 = {
                             instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs',
                             schemaPath:
                               '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/minItems',
@@ -44839,18 +44873,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have fewer than 1 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err66];
+                            vErrors = [err68];
                           } else {
-                            vErrors.push(err66);
+                            vErrors.push(err68);
                           }
                           errors++;
                         }
-                        const len3 = data26.length;
+                        const len3 = data27.length;
                         for (let i3 = 0; i3 < len3; i3++) {
-                          const data27 = data26[i3];
-                          if (typeof data27 === 'string') {
-                            if (data27.length > 64) {
-                              const err67 = {
+                          const data28 = data27[i3];
+                          if (typeof data28 === 'string') {
+                            if (data28.length > 64) {
+                              const err69 = {
                                 instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs/' + i3,
                                 schemaPath:
                                   '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/items/maxLength',
@@ -44859,14 +44893,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 64 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err67];
+                                vErrors = [err69];
                               } else {
-                                vErrors.push(err67);
+                                vErrors.push(err69);
                               }
                               errors++;
                             }
                           } else {
-                            const err68 = {
+                            const err70 = {
                               instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs/' + i3,
                               schemaPath:
                                 '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/items/type',
@@ -44875,15 +44909,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err68];
+                              vErrors = [err70];
                             } else {
-                              vErrors.push(err68);
+                              vErrors.push(err70);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err69 = {
+                        const err71 = {
                           instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2 + '/cidrs',
                           schemaPath:
                             '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/type',
@@ -44892,15 +44926,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err69];
+                          vErrors = [err71];
                         } else {
-                          vErrors.push(err69);
+                          vErrors.push(err71);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err70 = {
+                    const err72 = {
                       instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i2,
                       schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/type',
                       keyword: 'type',
@@ -44908,55 +44942,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err70];
+                      vErrors = [err72];
                     } else {
-                      vErrors.push(err70);
+                      vErrors.push(err72);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err71 = {
+                const err73 = {
                   instancePath: instancePath + '/spec/hybridOverlay/endpoints',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err71];
-                } else {
-                  vErrors.push(err71);
-                }
-                errors++;
-              }
-            }
-            if (data16.clearTraffic !== undefined) {
-              const data28 = data16.clearTraffic;
-              if (typeof data28 !== 'string') {
-                const err72 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err72];
-                } else {
-                  vErrors.push(err72);
-                }
-                errors++;
-              }
-              if (!(data28 === 'Allowed' || data28 === 'Denied')) {
-                const err73 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err73];
@@ -44966,47 +44965,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data17.clearTraffic !== undefined) {
+              const data29 = data17.clearTraffic;
+              if (typeof data29 !== 'string') {
+                const err74 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err74];
+                } else {
+                  vErrors.push(err74);
+                }
+                errors++;
+              }
+              if (!(data29 === 'Allowed' || data29 === 'Denied')) {
+                const err75 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err75];
+                } else {
+                  vErrors.push(err75);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err74 = {
+            const err76 = {
               instancePath: instancePath + '/spec/hybridOverlay',
               schemaPath: '#/properties/spec/properties/hybridOverlay/type',
               keyword: 'type',
               params: { type: 'object' },
               message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err74];
-            } else {
-              vErrors.push(err74);
-            }
-            errors++;
-          }
-        }
-        if (data3.clusterName !== undefined) {
-          const data29 = data3.clusterName;
-          if (typeof data29 === 'string') {
-            if (data29.length > 63) {
-              const err75 = {
-                instancePath: instancePath + '/spec/clusterName',
-                schemaPath: '#/properties/spec/properties/clusterName/maxLength',
-                keyword: 'maxLength',
-                params: { limit: 63 },
-                message: 'must NOT have more than 63 characters',
-              };
-              if (vErrors === null) {
-                vErrors = [err75];
-              } else {
-                vErrors.push(err75);
-              }
-              errors++;
-            }
-          } else {
-            const err76 = {
-              instancePath: instancePath + '/spec/clusterName',
-              schemaPath: '#/properties/spec/properties/clusterName/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err76];
@@ -45016,10 +45016,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.clusterName !== undefined) {
+          const data30 = data3.clusterName;
+          if (typeof data30 === 'string') {
+            if (data30.length > 63) {
+              const err77 = {
+                instancePath: instancePath + '/spec/clusterName',
+                schemaPath: '#/properties/spec/properties/clusterName/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 63 },
+                message: 'must NOT have more than 63 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err77];
+              } else {
+                vErrors.push(err77);
+              }
+              errors++;
+            }
+          } else {
+            const err78 = {
+              instancePath: instancePath + '/spec/clusterName',
+              schemaPath: '#/properties/spec/properties/clusterName/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err78];
+            } else {
+              vErrors.push(err78);
+            }
+            errors++;
+          }
+        }
         if (data3.mtu !== undefined) {
-          const data30 = data3.mtu;
-          if (!(typeof data30 == 'number' && !(data30 % 1) && !isNaN(data30) && isFinite(data30))) {
-            const err77 = {
+          const data31 = data3.mtu;
+          if (!(typeof data31 == 'number' && !(data31 % 1) && !isNaN(data31) && isFinite(data31))) {
+            const err79 = {
               instancePath: instancePath + '/spec/mtu',
               schemaPath: '#/properties/spec/properties/mtu/type',
               keyword: 'type',
@@ -45027,55 +45061,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err77];
+              vErrors = [err79];
             } else {
-              vErrors.push(err77);
+              vErrors.push(err79);
             }
             errors++;
           }
-          if (typeof data30 == 'number' && isFinite(data30)) {
-            if (data30 > 9216 || isNaN(data30)) {
-              const err78 = {
+          if (typeof data31 == 'number' && isFinite(data31)) {
+            if (data31 > 9216 || isNaN(data31)) {
+              const err80 = {
                 instancePath: instancePath + '/spec/mtu',
                 schemaPath: '#/properties/spec/properties/mtu/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 9216 },
                 message: 'must be <= 9216',
-              };
-              if (vErrors === null) {
-                vErrors = [err78];
-              } else {
-                vErrors.push(err78);
-              }
-              errors++;
-            }
-            if (data30 < 1280 || isNaN(data30)) {
-              const err79 = {
-                instancePath: instancePath + '/spec/mtu',
-                schemaPath: '#/properties/spec/properties/mtu/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1280 },
-                message: 'must be >= 1280',
-              };
-              if (vErrors === null) {
-                vErrors = [err79];
-              } else {
-                vErrors.push(err79);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.podCidrs !== undefined) {
-          const data31 = data3.podCidrs;
-          if (Array.isArray(data31)) {
-            if (data31.length > 2) {
-              const err80 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
                 vErrors = [err80];
@@ -45084,13 +45083,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data31.length < 1) {
+            if (data31 < 1280 || isNaN(data31)) {
               const err81 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1280 },
+                message: 'must be >= 1280',
               };
               if (vErrors === null) {
                 vErrors = [err81];
@@ -45099,12 +45098,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len4 = data31.length;
+          }
+        }
+        if (data3.podCidrs !== undefined) {
+          const data32 = data3.podCidrs;
+          if (Array.isArray(data32)) {
+            if (data32.length > 2) {
+              const err82 = {
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err82];
+              } else {
+                vErrors.push(err82);
+              }
+              errors++;
+            }
+            if (data32.length < 1) {
+              const err83 = {
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err83];
+              } else {
+                vErrors.push(err83);
+              }
+              errors++;
+            }
+            const len4 = data32.length;
             for (let i4 = 0; i4 < len4; i4++) {
-              const data32 = data31[i4];
-              if (typeof data32 === 'string') {
-                if (data32.length > 64) {
-                  const err82 = {
+              const data33 = data32[i4];
+              if (typeof data33 === 'string') {
+                if (data33.length > 64) {
+                  const err84 = {
                     instancePath: instancePath + '/spec/podCidrs/' + i4,
                     schemaPath: '#/properties/spec/properties/podCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -45112,14 +45146,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err82];
+                    vErrors = [err84];
                   } else {
-                    vErrors.push(err82);
+                    vErrors.push(err84);
                   }
                   errors++;
                 }
               } else {
-                const err83 = {
+                const err85 = {
                   instancePath: instancePath + '/spec/podCidrs/' + i4,
                   schemaPath: '#/properties/spec/properties/podCidrs/items/type',
                   keyword: 'type',
@@ -45127,15 +45161,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err83];
+                  vErrors = [err85];
                 } else {
-                  vErrors.push(err83);
+                  vErrors.push(err85);
                 }
                 errors++;
               }
             }
           } else {
-            const err84 = {
+            const err86 = {
               instancePath: instancePath + '/spec/podCidrs',
               schemaPath: '#/properties/spec/properties/podCidrs/type',
               keyword: 'type',
@@ -45143,18 +45177,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err84];
+              vErrors = [err86];
             } else {
-              vErrors.push(err84);
+              vErrors.push(err86);
             }
             errors++;
           }
         }
         if (data3.joinCidrs !== undefined) {
-          const data33 = data3.joinCidrs;
-          if (Array.isArray(data33)) {
-            if (data33.length > 2) {
-              const err85 = {
+          const data34 = data3.joinCidrs;
+          if (Array.isArray(data34)) {
+            if (data34.length > 2) {
+              const err87 = {
                 instancePath: instancePath + '/spec/joinCidrs',
                 schemaPath: '#/properties/spec/properties/joinCidrs/maxItems',
                 keyword: 'maxItems',
@@ -45162,14 +45196,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
-                vErrors = [err85];
+                vErrors = [err87];
               } else {
-                vErrors.push(err85);
+                vErrors.push(err87);
               }
               errors++;
             }
-            if (data33.length < 1) {
-              const err86 = {
+            if (data34.length < 1) {
+              const err88 = {
                 instancePath: instancePath + '/spec/joinCidrs',
                 schemaPath: '#/properties/spec/properties/joinCidrs/minItems',
                 keyword: 'minItems',
@@ -45177,18 +45211,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err86];
+                vErrors = [err88];
               } else {
-                vErrors.push(err86);
+                vErrors.push(err88);
               }
               errors++;
             }
-            const len5 = data33.length;
+            const len5 = data34.length;
             for (let i5 = 0; i5 < len5; i5++) {
-              const data34 = data33[i5];
-              if (typeof data34 === 'string') {
-                if (data34.length > 64) {
-                  const err87 = {
+              const data35 = data34[i5];
+              if (typeof data35 === 'string') {
+                if (data35.length > 64) {
+                  const err89 = {
                     instancePath: instancePath + '/spec/joinCidrs/' + i5,
                     schemaPath: '#/properties/spec/properties/joinCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -45196,14 +45230,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err87];
+                    vErrors = [err89];
                   } else {
-                    vErrors.push(err87);
+                    vErrors.push(err89);
                   }
                   errors++;
                 }
               } else {
-                const err88 = {
+                const err90 = {
                   instancePath: instancePath + '/spec/joinCidrs/' + i5,
                   schemaPath: '#/properties/spec/properties/joinCidrs/items/type',
                   keyword: 'type',
@@ -45211,15 +45245,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err88];
+                  vErrors = [err90];
                 } else {
-                  vErrors.push(err88);
+                  vErrors.push(err90);
                 }
                 errors++;
               }
             }
           } else {
-            const err89 = {
+            const err91 = {
               instancePath: instancePath + '/spec/joinCidrs',
               schemaPath: '#/properties/spec/properties/joinCidrs/type',
               keyword: 'type',
@@ -45227,18 +45261,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err89];
+              vErrors = [err91];
             } else {
-              vErrors.push(err89);
+              vErrors.push(err91);
             }
             errors++;
           }
         }
         if (data3.nodeLocalCidrs !== undefined) {
-          const data35 = data3.nodeLocalCidrs;
-          if (Array.isArray(data35)) {
-            if (data35.length > 16) {
-              const err90 = {
+          const data36 = data3.nodeLocalCidrs;
+          if (Array.isArray(data36)) {
+            if (data36.length > 16) {
+              const err92 = {
                 instancePath: instancePath + '/spec/nodeLocalCidrs',
                 schemaPath: '#/properties/spec/properties/nodeLocalCidrs/maxItems',
                 keyword: 'maxItems',
@@ -45246,18 +45280,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err90];
+                vErrors = [err92];
               } else {
-                vErrors.push(err90);
+                vErrors.push(err92);
               }
               errors++;
             }
-            const len6 = data35.length;
+            const len6 = data36.length;
             for (let i6 = 0; i6 < len6; i6++) {
-              const data36 = data35[i6];
-              if (typeof data36 === 'string') {
-                if (data36.length > 64) {
-                  const err91 = {
+              const data37 = data36[i6];
+              if (typeof data37 === 'string') {
+                if (data37.length > 64) {
+                  const err93 = {
                     instancePath: instancePath + '/spec/nodeLocalCidrs/' + i6,
                     schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -45265,14 +45299,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err91];
+                    vErrors = [err93];
                   } else {
-                    vErrors.push(err91);
+                    vErrors.push(err93);
                   }
                   errors++;
                 }
               } else {
-                const err92 = {
+                const err94 = {
                   instancePath: instancePath + '/spec/nodeLocalCidrs/' + i6,
                   schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/type',
                   keyword: 'type',
@@ -45280,15 +45314,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err92];
+                  vErrors = [err94];
                 } else {
-                  vErrors.push(err92);
+                  vErrors.push(err94);
                 }
                 errors++;
               }
             }
           } else {
-            const err93 = {
+            const err95 = {
               instancePath: instancePath + '/spec/nodeLocalCidrs',
               schemaPath: '#/properties/spec/properties/nodeLocalCidrs/type',
               keyword: 'type',
@@ -45296,18 +45330,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err93];
+              vErrors = [err95];
             } else {
-              vErrors.push(err93);
+              vErrors.push(err95);
             }
             errors++;
           }
         }
         if (data3.serviceCidrs !== undefined) {
-          const data37 = data3.serviceCidrs;
-          if (Array.isArray(data37)) {
-            if (data37.length > 16) {
-              const err94 = {
+          const data38 = data3.serviceCidrs;
+          if (Array.isArray(data38)) {
+            if (data38.length > 16) {
+              const err96 = {
                 instancePath: instancePath + '/spec/serviceCidrs',
                 schemaPath: '#/properties/spec/properties/serviceCidrs/maxItems',
                 keyword: 'maxItems',
@@ -45315,14 +45349,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err94];
+                vErrors = [err96];
               } else {
-                vErrors.push(err94);
+                vErrors.push(err96);
               }
               errors++;
             }
-            if (data37.length < 1) {
-              const err95 = {
+            if (data38.length < 1) {
+              const err97 = {
                 instancePath: instancePath + '/spec/serviceCidrs',
                 schemaPath: '#/properties/spec/properties/serviceCidrs/minItems',
                 keyword: 'minItems',
@@ -45330,18 +45364,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err95];
+                vErrors = [err97];
               } else {
-                vErrors.push(err95);
+                vErrors.push(err97);
               }
               errors++;
             }
-            const len7 = data37.length;
+            const len7 = data38.length;
             for (let i7 = 0; i7 < len7; i7++) {
-              const data38 = data37[i7];
-              if (typeof data38 === 'string') {
-                if (data38.length > 64) {
-                  const err96 = {
+              const data39 = data38[i7];
+              if (typeof data39 === 'string') {
+                if (data39.length > 64) {
+                  const err98 = {
                     instancePath: instancePath + '/spec/serviceCidrs/' + i7,
                     schemaPath: '#/properties/spec/properties/serviceCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -45349,14 +45383,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err96];
+                    vErrors = [err98];
                   } else {
-                    vErrors.push(err96);
+                    vErrors.push(err98);
                   }
                   errors++;
                 }
               } else {
-                const err97 = {
+                const err99 = {
                   instancePath: instancePath + '/spec/serviceCidrs/' + i7,
                   schemaPath: '#/properties/spec/properties/serviceCidrs/items/type',
                   keyword: 'type',
@@ -45364,15 +45398,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err97];
+                  vErrors = [err99];
                 } else {
-                  vErrors.push(err97);
+                  vErrors.push(err99);
                 }
                 errors++;
               }
             }
           } else {
-            const err98 = {
+            const err100 = {
               instancePath: instancePath + '/spec/serviceCidrs',
               schemaPath: '#/properties/spec/properties/serviceCidrs/type',
               keyword: 'type',
@@ -45380,17 +45414,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err98];
+              vErrors = [err100];
             } else {
-              vErrors.push(err98);
+              vErrors.push(err100);
             }
             errors++;
           }
         }
         if (data3.quarantineSeconds !== undefined) {
-          const data39 = data3.quarantineSeconds;
-          if (!(typeof data39 == 'number' && !(data39 % 1) && !isNaN(data39) && isFinite(data39))) {
-            const err99 = {
+          const data40 = data3.quarantineSeconds;
+          if (!(typeof data40 == 'number' && !(data40 % 1) && !isNaN(data40) && isFinite(data40))) {
+            const err101 = {
               instancePath: instancePath + '/spec/quarantineSeconds',
               schemaPath: '#/properties/spec/properties/quarantineSeconds/type',
               keyword: 'type',
@@ -45398,15 +45432,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err99];
+              vErrors = [err101];
             } else {
-              vErrors.push(err99);
+              vErrors.push(err101);
             }
             errors++;
           }
-          if (typeof data39 == 'number' && isFinite(data39)) {
-            if (data39 > 86400 || isNaN(data39)) {
-              const err100 = {
+          if (typeof data40 == 'number' && isFinite(data40)) {
+            if (data40 > 86400 || isNaN(data40)) {
+              const err102 = {
                 instancePath: instancePath + '/spec/quarantineSeconds',
                 schemaPath: '#/properties/spec/properties/quarantineSeconds/maximum',
                 keyword: 'maximum',
@@ -45414,14 +45448,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be <= 86400',
               };
               if (vErrors === null) {
-                vErrors = [err100];
+                vErrors = [err102];
               } else {
-                vErrors.push(err100);
+                vErrors.push(err102);
               }
               errors++;
             }
-            if (data39 < 0 || isNaN(data39)) {
-              const err101 = {
+            if (data40 < 0 || isNaN(data40)) {
+              const err103 = {
                 instancePath: instancePath + '/spec/quarantineSeconds',
                 schemaPath: '#/properties/spec/properties/quarantineSeconds/minimum',
                 keyword: 'minimum',
@@ -45429,53 +45463,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be >= 0',
               };
               if (vErrors === null) {
-                vErrors = [err101];
+                vErrors = [err103];
               } else {
-                vErrors.push(err101);
+                vErrors.push(err103);
               }
               errors++;
             }
           }
         }
         if (data3.policyEnforcement !== undefined) {
-          const data40 = data3.policyEnforcement;
-          if (typeof data40 !== 'string') {
-            const err102 = {
-              instancePath: instancePath + '/spec/policyEnforcement',
-              schemaPath: '#/properties/spec/properties/policyEnforcement/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err102];
-            } else {
-              vErrors.push(err102);
-            }
-            errors++;
-          }
-          if (!(data40 === 'Strict' || data40 === 'Legacy')) {
-            const err103 = {
-              instancePath: instancePath + '/spec/policyEnforcement',
-              schemaPath: '#/properties/spec/properties/policyEnforcement/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.policyEnforcement.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err103];
-            } else {
-              vErrors.push(err103);
-            }
-            errors++;
-          }
-        }
-        if (data3.policyRanges !== undefined) {
-          const data41 = data3.policyRanges;
+          const data41 = data3.policyEnforcement;
           if (typeof data41 !== 'string') {
             const err104 = {
-              instancePath: instancePath + '/spec/policyRanges',
-              schemaPath: '#/properties/spec/properties/policyRanges/type',
+              instancePath: instancePath + '/spec/policyEnforcement',
+              schemaPath: '#/properties/spec/properties/policyEnforcement/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -45487,12 +45488,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data41 === 'Exact' || data41 === 'Legacy')) {
+          if (!(data41 === 'Strict' || data41 === 'Legacy')) {
             const err105 = {
-              instancePath: instancePath + '/spec/policyRanges',
-              schemaPath: '#/properties/spec/properties/policyRanges/enum',
+              instancePath: instancePath + '/spec/policyEnforcement',
+              schemaPath: '#/properties/spec/properties/policyEnforcement/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.policyRanges.enum },
+              params: { allowedValues: schema32.properties.spec.properties.policyEnforcement.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -45503,12 +45504,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.misplacedPods !== undefined) {
-          const data42 = data3.misplacedPods;
+        if (data3.policyRanges !== undefined) {
+          const data42 = data3.policyRanges;
           if (typeof data42 !== 'string') {
             const err106 = {
-              instancePath: instancePath + '/spec/misplacedPods',
-              schemaPath: '#/properties/spec/properties/misplacedPods/type',
+              instancePath: instancePath + '/spec/policyRanges',
+              schemaPath: '#/properties/spec/properties/policyRanges/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -45520,12 +45521,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data42 === 'Evict' || data42 === 'Report')) {
+          if (!(data42 === 'Exact' || data42 === 'Legacy')) {
             const err107 = {
-              instancePath: instancePath + '/spec/misplacedPods',
-              schemaPath: '#/properties/spec/properties/misplacedPods/enum',
+              instancePath: instancePath + '/spec/policyRanges',
+              schemaPath: '#/properties/spec/properties/policyRanges/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.misplacedPods.enum },
+              params: { allowedValues: schema32.properties.spec.properties.policyRanges.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -45536,11 +45537,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.misplacedPods !== undefined) {
+          const data43 = data3.misplacedPods;
+          if (typeof data43 !== 'string') {
+            const err108 = {
+              instancePath: instancePath + '/spec/misplacedPods',
+              schemaPath: '#/properties/spec/properties/misplacedPods/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err108];
+            } else {
+              vErrors.push(err108);
+            }
+            errors++;
+          }
+          if (!(data43 === 'Evict' || data43 === 'Report')) {
+            const err109 = {
+              instancePath: instancePath + '/spec/misplacedPods',
+              schemaPath: '#/properties/spec/properties/misplacedPods/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.misplacedPods.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err109];
+            } else {
+              vErrors.push(err109);
+            }
+            errors++;
+          }
+        }
         if (data3.compatibility !== undefined) {
-          const data43 = data3.compatibility;
-          if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
-            if (Object.keys(data43).length > 64) {
-              const err108 = {
+          const data44 = data3.compatibility;
+          if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
+            if (Object.keys(data44).length > 64) {
+              const err110 = {
                 instancePath: instancePath + '/spec/compatibility',
                 schemaPath: '#/properties/spec/properties/compatibility/maxProperties',
                 keyword: 'maxProperties',
@@ -45548,16 +45582,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 64 properties',
               };
               if (vErrors === null) {
-                vErrors = [err108];
+                vErrors = [err110];
               } else {
-                vErrors.push(err108);
+                vErrors.push(err110);
               }
               errors++;
             }
-            for (const key7 in data43) {
-              const data44 = data43[key7];
-              if (typeof data44 !== 'string') {
-                const err109 = {
+            for (const key7 in data44) {
+              const data45 = data44[key7];
+              if (typeof data45 !== 'string') {
+                const err111 = {
                   instancePath: instancePath + '/spec/compatibility/' + key7.replace(/~/g, '~0').replace(/\//g, '~1'),
                   schemaPath: '#/properties/spec/properties/compatibility/additionalProperties/type',
                   keyword: 'type',
@@ -45565,14 +45599,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err109];
+                  vErrors = [err111];
                 } else {
-                  vErrors.push(err109);
+                  vErrors.push(err111);
                 }
                 errors++;
               }
-              if (!(data44 === 'Old' || data44 === 'New')) {
-                const err110 = {
+              if (!(data45 === 'Old' || data45 === 'New')) {
+                const err112 = {
                   instancePath: instancePath + '/spec/compatibility/' + key7.replace(/~/g, '~0').replace(/\//g, '~1'),
                   schemaPath: '#/properties/spec/properties/compatibility/additionalProperties/enum',
                   keyword: 'enum',
@@ -45582,53 +45616,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err110];
+                  vErrors = [err112];
                 } else {
-                  vErrors.push(err110);
+                  vErrors.push(err112);
                 }
                 errors++;
               }
             }
           } else {
-            const err111 = {
+            const err113 = {
               instancePath: instancePath + '/spec/compatibility',
               schemaPath: '#/properties/spec/properties/compatibility/type',
               keyword: 'type',
               params: { type: 'object' },
               message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err111];
-            } else {
-              vErrors.push(err111);
-            }
-            errors++;
-          }
-        }
-        if (data3.narrowWatches !== undefined) {
-          const data45 = data3.narrowWatches;
-          if (typeof data45 !== 'string') {
-            const err112 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err112];
-            } else {
-              vErrors.push(err112);
-            }
-            errors++;
-          }
-          if (!(data45 === 'Enabled' || data45 === 'Disabled')) {
-            const err113 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
-              message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
               vErrors = [err113];
@@ -45638,12 +45639,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.routedShortcut !== undefined) {
-          const data46 = data3.routedShortcut;
+        if (data3.narrowWatches !== undefined) {
+          const data46 = data3.narrowWatches;
           if (typeof data46 !== 'string') {
             const err114 = {
-              instancePath: instancePath + '/spec/routedShortcut',
-              schemaPath: '#/properties/spec/properties/routedShortcut/type',
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -45657,10 +45658,10 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           }
           if (!(data46 === 'Enabled' || data46 === 'Disabled')) {
             const err115 = {
-              instancePath: instancePath + '/spec/routedShortcut',
-              schemaPath: '#/properties/spec/properties/routedShortcut/enum',
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.routedShortcut.enum },
+              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -45671,15 +45672,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.connectionsPerPod !== undefined) {
-          const data47 = data3.connectionsPerPod;
-          if (!(typeof data47 == 'number' && !(data47 % 1) && !isNaN(data47) && isFinite(data47))) {
+        if (data3.routedShortcut !== undefined) {
+          const data47 = data3.routedShortcut;
+          if (typeof data47 !== 'string') {
             const err116 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              instancePath: instancePath + '/spec/routedShortcut',
+              schemaPath: '#/properties/spec/properties/routedShortcut/type',
               keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err116];
@@ -45688,9 +45689,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data47 == 'number' && isFinite(data47)) {
-            if (data47 > 100000000 || isNaN(data47)) {
-              const err117 = {
+          if (!(data47 === 'Enabled' || data47 === 'Disabled')) {
+            const err117 = {
+              instancePath: instancePath + '/spec/routedShortcut',
+              schemaPath: '#/properties/spec/properties/routedShortcut/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.routedShortcut.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err117];
+            } else {
+              vErrors.push(err117);
+            }
+            errors++;
+          }
+        }
+        if (data3.connectionsPerPod !== undefined) {
+          const data48 = data3.connectionsPerPod;
+          if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
+            const err118 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err118];
+            } else {
+              vErrors.push(err118);
+            }
+            errors++;
+          }
+          if (typeof data48 == 'number' && isFinite(data48)) {
+            if (data48 > 100000000 || isNaN(data48)) {
+              const err119 = {
                 instancePath: instancePath + '/spec/connectionsPerPod',
                 schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
                 keyword: 'maximum',
@@ -45698,14 +45732,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be <= 100000000',
               };
               if (vErrors === null) {
-                vErrors = [err117];
+                vErrors = [err119];
               } else {
-                vErrors.push(err117);
+                vErrors.push(err119);
               }
               errors++;
             }
-            if (data47 < 0 || isNaN(data47)) {
-              const err118 = {
+            if (data48 < 0 || isNaN(data48)) {
+              const err120 = {
                 instancePath: instancePath + '/spec/connectionsPerPod',
                 schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
                 keyword: 'minimum',
@@ -45713,18 +45747,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be >= 0',
               };
               if (vErrors === null) {
-                vErrors = [err118];
+                vErrors = [err120];
               } else {
-                vErrors.push(err118);
+                vErrors.push(err120);
               }
               errors++;
             }
           }
         }
         if (data3.externalIPs !== undefined) {
-          const data48 = data3.externalIPs;
-          if (typeof data48 !== 'string') {
-            const err119 = {
+          const data49 = data3.externalIPs;
+          if (typeof data49 !== 'string') {
+            const err121 = {
               instancePath: instancePath + '/spec/externalIPs',
               schemaPath: '#/properties/spec/properties/externalIPs/type',
               keyword: 'type',
@@ -45732,14 +45766,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be string',
             };
             if (vErrors === null) {
-              vErrors = [err119];
+              vErrors = [err121];
             } else {
-              vErrors.push(err119);
+              vErrors.push(err121);
             }
             errors++;
           }
-          if (!(data48 === 'Serve' || data48 === 'Ignore')) {
-            const err120 = {
+          if (!(data49 === 'Serve' || data49 === 'Ignore')) {
+            const err122 = {
               instancePath: instancePath + '/spec/externalIPs',
               schemaPath: '#/properties/spec/properties/externalIPs/enum',
               keyword: 'enum',
@@ -45747,18 +45781,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
-              vErrors = [err120];
+              vErrors = [err122];
             } else {
-              vErrors.push(err120);
+              vErrors.push(err122);
             }
             errors++;
           }
         }
         if (data3.clusterServices !== undefined) {
-          const data49 = data3.clusterServices;
-          if (Array.isArray(data49)) {
-            if (data49.length > 16) {
-              const err121 = {
+          const data50 = data3.clusterServices;
+          if (Array.isArray(data50)) {
+            if (data50.length > 16) {
+              const err123 = {
                 instancePath: instancePath + '/spec/clusterServices',
                 schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
                 keyword: 'maxItems',
@@ -45766,18 +45800,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err121];
+                vErrors = [err123];
               } else {
-                vErrors.push(err121);
+                vErrors.push(err123);
               }
               errors++;
             }
-            const len8 = data49.length;
+            const len8 = data50.length;
             for (let i8 = 0; i8 < len8; i8++) {
-              const data50 = data49[i8];
-              if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
-                if (data50.namespace === undefined) {
-                  const err122 = {
+              const data51 = data50[i8];
+              if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
+                if (data51.namespace === undefined) {
+                  const err124 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i8,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -45785,14 +45819,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err122];
+                    vErrors = [err124];
                   } else {
-                    vErrors.push(err122);
+                    vErrors.push(err124);
                   }
                   errors++;
                 }
-                if (data50.name === undefined) {
-                  const err123 = {
+                if (data51.name === undefined) {
+                  const err125 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i8,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -45800,54 +45834,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err123];
+                    vErrors = [err125];
                   } else {
-                    vErrors.push(err123);
+                    vErrors.push(err125);
                   }
                   errors++;
                 }
-                for (const key8 in data50) {
+                for (const key8 in data51) {
                   if (!(key8 === 'namespace' || key8 === 'name')) {
-                    const err124 = {
+                    const err126 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i8,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key8 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err124];
-                    } else {
-                      vErrors.push(err124);
-                    }
-                    errors++;
-                  }
-                }
-                if (data50.namespace !== undefined) {
-                  const data51 = data50.namespace;
-                  if (typeof data51 === 'string') {
-                    if (data51.length > 63) {
-                      const err125 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i8 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err125];
-                      } else {
-                        vErrors.push(err125);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err126 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i8 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err126];
@@ -45857,13 +45857,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data50.name !== undefined) {
-                  const data52 = data50.name;
+                if (data51.namespace !== undefined) {
+                  const data52 = data51.namespace;
                   if (typeof data52 === 'string') {
                     if (data52.length > 63) {
                       const err127 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i8 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/clusterServices/' + i8 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -45877,8 +45877,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err128 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i8 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      instancePath: instancePath + '/spec/clusterServices/' + i8 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -45891,8 +45891,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data51.name !== undefined) {
+                  const data53 = data51.name;
+                  if (typeof data53 === 'string') {
+                    if (data53.length > 63) {
+                      const err129 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i8 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err129];
+                      } else {
+                        vErrors.push(err129);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err130 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i8 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err130];
+                    } else {
+                      vErrors.push(err130);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err129 = {
+                const err131 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i8,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -45900,15 +45934,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err129];
+                  vErrors = [err131];
                 } else {
-                  vErrors.push(err129);
+                  vErrors.push(err131);
                 }
                 errors++;
               }
             }
           } else {
-            const err130 = {
+            const err132 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -45916,18 +45950,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err130];
+              vErrors = [err132];
             } else {
-              vErrors.push(err130);
+              vErrors.push(err132);
             }
             errors++;
           }
         }
         if (data3.dns !== undefined) {
-          const data53 = data3.dns;
-          if (data53 && typeof data53 == 'object' && !Array.isArray(data53)) {
-            if (data53.service === undefined) {
-              const err131 = {
+          const data54 = data3.dns;
+          if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
+            if (data54.service === undefined) {
+              const err133 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -45935,14 +45969,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err131];
+                vErrors = [err133];
               } else {
-                vErrors.push(err131);
+                vErrors.push(err133);
               }
               errors++;
             }
-            if (data53.retentionSeconds === undefined) {
-              const err132 = {
+            if (data54.retentionSeconds === undefined) {
+              const err134 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -45950,15 +45984,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err132];
+                vErrors = [err134];
               } else {
-                vErrors.push(err132);
+                vErrors.push(err134);
               }
               errors++;
             }
-            for (const key9 in data53) {
+            for (const key9 in data54) {
               if (!(key9 === 'service' || key9 === 'clusterDomain' || key9 === 'retentionSeconds')) {
-                const err133 = {
+                const err135 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
@@ -45966,18 +46000,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err133];
+                  vErrors = [err135];
                 } else {
-                  vErrors.push(err133);
+                  vErrors.push(err135);
                 }
                 errors++;
               }
             }
-            if (data53.service !== undefined) {
-              const data54 = data53.service;
-              if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
-                if (data54.namespace === undefined) {
-                  const err134 = {
+            if (data54.service !== undefined) {
+              const data55 = data54.service;
+              if (data55 && typeof data55 == 'object' && !Array.isArray(data55)) {
+                if (data55.namespace === undefined) {
+                  const err136 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -45985,14 +46019,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err134];
+                    vErrors = [err136];
                   } else {
-                    vErrors.push(err134);
+                    vErrors.push(err136);
                   }
                   errors++;
                 }
-                if (data54.name === undefined) {
-                  const err135 = {
+                if (data55.name === undefined) {
+                  const err137 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -46000,55 +46034,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err135];
+                    vErrors = [err137];
                   } else {
-                    vErrors.push(err135);
+                    vErrors.push(err137);
                   }
                   errors++;
                 }
-                for (const key10 in data54) {
+                for (const key10 in data55) {
                   if (!(key10 === 'namespace' || key10 === 'name')) {
-                    const err136 = {
+                    const err138 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key10 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err136];
-                    } else {
-                      vErrors.push(err136);
-                    }
-                    errors++;
-                  }
-                }
-                if (data54.namespace !== undefined) {
-                  const data55 = data54.namespace;
-                  if (typeof data55 === 'string') {
-                    if (data55.length > 63) {
-                      const err137 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err137];
-                      } else {
-                        vErrors.push(err137);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err138 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err138];
@@ -46058,13 +46057,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data54.name !== undefined) {
-                  const data56 = data54.name;
+                if (data55.namespace !== undefined) {
+                  const data56 = data55.namespace;
                   if (typeof data56 === 'string') {
                     if (data56.length > 63) {
                       const err139 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -46078,8 +46078,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err140 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -46092,47 +46092,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data55.name !== undefined) {
+                  const data57 = data55.name;
+                  if (typeof data57 === 'string') {
+                    if (data57.length > 63) {
+                      const err141 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err141];
+                      } else {
+                        vErrors.push(err141);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err142 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err142];
+                    } else {
+                      vErrors.push(err142);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err141 = {
+                const err143 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err141];
-                } else {
-                  vErrors.push(err141);
-                }
-                errors++;
-              }
-            }
-            if (data53.clusterDomain !== undefined) {
-              const data57 = data53.clusterDomain;
-              if (typeof data57 === 'string') {
-                if (data57.length > 253) {
-                  const err142 = {
-                    instancePath: instancePath + '/spec/dns/clusterDomain',
-                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err142];
-                  } else {
-                    vErrors.push(err142);
-                  }
-                  errors++;
-                }
-              } else {
-                const err143 = {
-                  instancePath: instancePath + '/spec/dns/clusterDomain',
-                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err143];
@@ -46142,10 +46142,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data53.retentionSeconds !== undefined) {
-              const data58 = data53.retentionSeconds;
-              if (!(typeof data58 == 'number' && !(data58 % 1) && !isNaN(data58) && isFinite(data58))) {
-                const err144 = {
+            if (data54.clusterDomain !== undefined) {
+              const data58 = data54.clusterDomain;
+              if (typeof data58 === 'string') {
+                if (data58.length > 253) {
+                  const err144 = {
+                    instancePath: instancePath + '/spec/dns/clusterDomain',
+                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err144];
+                  } else {
+                    vErrors.push(err144);
+                  }
+                  errors++;
+                }
+              } else {
+                const err145 = {
+                  instancePath: instancePath + '/spec/dns/clusterDomain',
+                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err145];
+                } else {
+                  vErrors.push(err145);
+                }
+                errors++;
+              }
+            }
+            if (data54.retentionSeconds !== undefined) {
+              const data59 = data54.retentionSeconds;
+              if (!(typeof data59 == 'number' && !(data59 % 1) && !isNaN(data59) && isFinite(data59))) {
+                const err146 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -46153,15 +46187,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err144];
+                  vErrors = [err146];
                 } else {
-                  vErrors.push(err144);
+                  vErrors.push(err146);
                 }
                 errors++;
               }
-              if (typeof data58 == 'number' && isFinite(data58)) {
-                if (data58 > 604800 || isNaN(data58)) {
-                  const err145 = {
+              if (typeof data59 == 'number' && isFinite(data59)) {
+                if (data59 > 604800 || isNaN(data59)) {
+                  const err147 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -46169,14 +46203,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err145];
+                    vErrors = [err147];
                   } else {
-                    vErrors.push(err145);
+                    vErrors.push(err147);
                   }
                   errors++;
                 }
-                if (data58 < 60 || isNaN(data58)) {
-                  const err146 = {
+                if (data59 < 60 || isNaN(data59)) {
+                  const err148 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -46184,16 +46218,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err146];
+                    vErrors = [err148];
                   } else {
-                    vErrors.push(err146);
+                    vErrors.push(err148);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err147 = {
+            const err149 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -46201,17 +46235,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err147];
+              vErrors = [err149];
             } else {
-              vErrors.push(err147);
+              vErrors.push(err149);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data59 = data3.flowHistoryMinutes;
-          if (!(typeof data59 == 'number' && !(data59 % 1) && !isNaN(data59) && isFinite(data59))) {
-            const err148 = {
+          const data60 = data3.flowHistoryMinutes;
+          if (!(typeof data60 == 'number' && !(data60 % 1) && !isNaN(data60) && isFinite(data60))) {
+            const err150 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -46219,55 +46253,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err148];
+              vErrors = [err150];
             } else {
-              vErrors.push(err148);
+              vErrors.push(err150);
             }
             errors++;
           }
-          if (typeof data59 == 'number' && isFinite(data59)) {
-            if (data59 > 60 || isNaN(data59)) {
-              const err149 = {
+          if (typeof data60 == 'number' && isFinite(data60)) {
+            if (data60 > 60 || isNaN(data60)) {
+              const err151 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err149];
-              } else {
-                vErrors.push(err149);
-              }
-              errors++;
-            }
-            if (data59 < 1 || isNaN(data59)) {
-              const err150 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err150];
-              } else {
-                vErrors.push(err150);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data60 = data3.bfd;
-          if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
-            if (data60.minRxMilliseconds === undefined) {
-              const err151 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err151];
@@ -46276,13 +46275,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data60.minTxMilliseconds === undefined) {
+            if (data60 < 1 || isNaN(data60)) {
               const err152 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err152];
@@ -46291,13 +46290,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data60.multiplier === undefined) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data61 = data3.bfd;
+          if (data61 && typeof data61 == 'object' && !Array.isArray(data61)) {
+            if (data61.minRxMilliseconds === undefined) {
               const err153 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err153];
@@ -46306,9 +46310,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key11 in data60) {
+            if (data61.minTxMilliseconds === undefined) {
+              const err154 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err154];
+              } else {
+                vErrors.push(err154);
+              }
+              errors++;
+            }
+            if (data61.multiplier === undefined) {
+              const err155 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err155];
+              } else {
+                vErrors.push(err155);
+              }
+              errors++;
+            }
+            for (const key11 in data61) {
               if (!(key11 === 'minRxMilliseconds' || key11 === 'minTxMilliseconds' || key11 === 'multiplier')) {
-                const err154 = {
+                const err156 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -46316,17 +46350,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err154];
+                  vErrors = [err156];
                 } else {
-                  vErrors.push(err154);
+                  vErrors.push(err156);
                 }
                 errors++;
               }
             }
-            if (data60.minRxMilliseconds !== undefined) {
-              const data61 = data60.minRxMilliseconds;
-              if (!(typeof data61 == 'number' && !(data61 % 1) && !isNaN(data61) && isFinite(data61))) {
-                const err155 = {
+            if (data61.minRxMilliseconds !== undefined) {
+              const data62 = data61.minRxMilliseconds;
+              if (!(typeof data62 == 'number' && !(data62 % 1) && !isNaN(data62) && isFinite(data62))) {
+                const err157 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -46334,15 +46368,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err155];
+                  vErrors = [err157];
                 } else {
-                  vErrors.push(err155);
+                  vErrors.push(err157);
                 }
                 errors++;
               }
-              if (typeof data61 == 'number' && isFinite(data61)) {
-                if (data61 > 60000 || isNaN(data61)) {
-                  const err156 = {
+              if (typeof data62 == 'number' && isFinite(data62)) {
+                if (data62 > 60000 || isNaN(data62)) {
+                  const err158 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -46350,54 +46384,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err156];
+                    vErrors = [err158];
                   } else {
-                    vErrors.push(err156);
+                    vErrors.push(err158);
                   }
                   errors++;
                 }
-                if (data61 < 100 || isNaN(data61)) {
-                  const err157 = {
+                if (data62 < 100 || isNaN(data62)) {
+                  const err159 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err157];
-                  } else {
-                    vErrors.push(err157);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data60.minTxMilliseconds !== undefined) {
-              const data62 = data60.minTxMilliseconds;
-              if (!(typeof data62 == 'number' && !(data62 % 1) && !isNaN(data62) && isFinite(data62))) {
-                const err158 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err158];
-                } else {
-                  vErrors.push(err158);
-                }
-                errors++;
-              }
-              if (typeof data62 == 'number' && isFinite(data62)) {
-                if (data62 > 60000 || isNaN(data62)) {
-                  const err159 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err159];
@@ -46406,48 +46405,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data62 < 100 || isNaN(data62)) {
-                  const err160 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err160];
-                  } else {
-                    vErrors.push(err160);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data60.multiplier !== undefined) {
-              const data63 = data60.multiplier;
+            if (data61.minTxMilliseconds !== undefined) {
+              const data63 = data61.minTxMilliseconds;
               if (!(typeof data63 == 'number' && !(data63 % 1) && !isNaN(data63) && isFinite(data63))) {
-                const err161 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err160 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err161];
+                  vErrors = [err160];
                 } else {
-                  vErrors.push(err161);
+                  vErrors.push(err160);
                 }
                 errors++;
               }
               if (typeof data63 == 'number' && isFinite(data63)) {
-                if (data63 > 20 || isNaN(data63)) {
-                  const err162 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data63 > 60000 || isNaN(data63)) {
+                  const err161 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err161];
+                  } else {
+                    vErrors.push(err161);
+                  }
+                  errors++;
+                }
+                if (data63 < 100 || isNaN(data63)) {
+                  const err162 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err162];
@@ -46456,8 +46455,43 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data63 < 2 || isNaN(data63)) {
-                  const err163 = {
+              }
+            }
+            if (data61.multiplier !== undefined) {
+              const data64 = data61.multiplier;
+              if (!(typeof data64 == 'number' && !(data64 % 1) && !isNaN(data64) && isFinite(data64))) {
+                const err163 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err163];
+                } else {
+                  vErrors.push(err163);
+                }
+                errors++;
+              }
+              if (typeof data64 == 'number' && isFinite(data64)) {
+                if (data64 > 20 || isNaN(data64)) {
+                  const err164 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err164];
+                  } else {
+                    vErrors.push(err164);
+                  }
+                  errors++;
+                }
+                if (data64 < 2 || isNaN(data64)) {
+                  const err165 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -46465,16 +46499,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err163];
+                    vErrors = [err165];
                   } else {
-                    vErrors.push(err163);
+                    vErrors.push(err165);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err164 = {
+            const err166 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -46482,18 +46516,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err164];
+              vErrors = [err166];
             } else {
-              vErrors.push(err164);
+              vErrors.push(err166);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data64 = data3.mirroring;
-          if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
-            if (data64.nodeInterfaces === undefined) {
-              const err165 = {
+          const data65 = data3.mirroring;
+          if (data65 && typeof data65 == 'object' && !Array.isArray(data65)) {
+            if (data65.nodeInterfaces === undefined) {
+              const err167 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -46501,13 +46535,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err165];
+                vErrors = [err167];
               } else {
-                vErrors.push(err165);
+                vErrors.push(err167);
               }
               errors++;
             }
-            for (const key12 in data64) {
+            for (const key12 in data65) {
               if (
                 !(
                   key12 === 'nodeInterfaces' ||
@@ -46517,47 +46551,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   key12 === 'sessionsPerNamespace'
                 )
               ) {
-                const err166 = {
+                const err168 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key12 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err166];
-                } else {
-                  vErrors.push(err166);
-                }
-                errors++;
-              }
-            }
-            if (data64.nodeInterfaces !== undefined) {
-              const data65 = data64.nodeInterfaces;
-              if (typeof data65 !== 'string') {
-                const err167 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err167];
-                } else {
-                  vErrors.push(err167);
-                }
-                errors++;
-              }
-              if (!(data65 === 'Allowed' || data65 === 'Denied')) {
-                const err168 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err168];
@@ -46567,11 +46566,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data64.collectors !== undefined) {
-              const data66 = data64.collectors;
-              if (Array.isArray(data66)) {
-                if (data66.length > 32) {
-                  const err169 = {
+            if (data65.nodeInterfaces !== undefined) {
+              const data66 = data65.nodeInterfaces;
+              if (typeof data66 !== 'string') {
+                const err169 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err169];
+                } else {
+                  vErrors.push(err169);
+                }
+                errors++;
+              }
+              if (!(data66 === 'Allowed' || data66 === 'Denied')) {
+                const err170 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err170];
+                } else {
+                  vErrors.push(err170);
+                }
+                errors++;
+              }
+            }
+            if (data65.collectors !== undefined) {
+              const data67 = data65.collectors;
+              if (Array.isArray(data67)) {
+                if (data67.length > 32) {
+                  const err171 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -46579,18 +46613,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err169];
+                    vErrors = [err171];
                   } else {
-                    vErrors.push(err169);
+                    vErrors.push(err171);
                   }
                   errors++;
                 }
-                const len9 = data66.length;
+                const len9 = data67.length;
                 for (let i9 = 0; i9 < len9; i9++) {
-                  const data67 = data66[i9];
-                  if (typeof data67 === 'string') {
-                    if (data67.length > 64) {
-                      const err170 = {
+                  const data68 = data67[i9];
+                  if (typeof data68 === 'string') {
+                    if (data68.length > 64) {
+                      const err172 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i9,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -46598,14 +46632,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err170];
+                        vErrors = [err172];
                       } else {
-                        vErrors.push(err170);
+                        vErrors.push(err172);
                       }
                       errors++;
                     }
                   } else {
-                    const err171 = {
+                    const err173 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i9,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -46613,25 +46647,25 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err171];
+                      vErrors = [err173];
                     } else {
-                      vErrors.push(err171);
+                      vErrors.push(err173);
                     }
                     errors++;
                   }
                 }
-                let i10 = data66.length;
+                let i10 = data67.length;
                 let j0;
                 if (i10 > 1) {
                   const indices0 = {};
                   for (; i10--; ) {
-                    const item0 = data66[i10];
+                    const item0 = data67[i10];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err172 = {
+                      const err174 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -46639,9 +46673,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i10 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err172];
+                        vErrors = [err174];
                       } else {
-                        vErrors.push(err172);
+                        vErrors.push(err174);
                       }
                       errors++;
                       break;
@@ -46650,7 +46684,7 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err173 = {
+                const err175 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -46658,19 +46692,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err173];
+                  vErrors = [err175];
                 } else {
-                  vErrors.push(err173);
+                  vErrors.push(err175);
                 }
                 errors++;
               }
             }
-            if (data64.namespaceSelector !== undefined) {
-              const data68 = data64.namespaceSelector;
-              if (data68 && typeof data68 == 'object' && !Array.isArray(data68)) {
-                for (const key13 in data68) {
+            if (data65.namespaceSelector !== undefined) {
+              const data69 = data65.namespaceSelector;
+              if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
+                for (const key13 in data69) {
                   if (!(key13 === 'matchLabels' || key13 === 'matchExpressions')) {
-                    const err174 = {
+                    const err176 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -46679,18 +46713,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err174];
+                      vErrors = [err176];
                     } else {
-                      vErrors.push(err174);
+                      vErrors.push(err176);
                     }
                     errors++;
                   }
                 }
-                if (data68.matchLabels !== undefined) {
-                  const data69 = data68.matchLabels;
-                  if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
-                    if (Object.keys(data69).length > 32) {
-                      const err175 = {
+                if (data69.matchLabels !== undefined) {
+                  const data70 = data69.matchLabels;
+                  if (data70 && typeof data70 == 'object' && !Array.isArray(data70)) {
+                    if (Object.keys(data70).length > 32) {
+                      const err177 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -46699,17 +46733,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err175];
+                        vErrors = [err177];
                       } else {
-                        vErrors.push(err175);
+                        vErrors.push(err177);
                       }
                       errors++;
                     }
-                    for (const key14 in data69) {
-                      const data70 = data69[key14];
-                      if (typeof data70 === 'string') {
-                        if (data70.length > 63) {
-                          const err176 = {
+                    for (const key14 in data70) {
+                      const data71 = data70[key14];
+                      if (typeof data71 === 'string') {
+                        if (data71.length > 63) {
+                          const err178 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -46721,14 +46755,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err176];
+                            vErrors = [err178];
                           } else {
-                            vErrors.push(err176);
+                            vErrors.push(err178);
                           }
                           errors++;
                         }
                       } else {
-                        const err177 = {
+                        const err179 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -46740,15 +46774,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err177];
+                          vErrors = [err179];
                         } else {
-                          vErrors.push(err177);
+                          vErrors.push(err179);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err178 = {
+                    const err180 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -46757,18 +46791,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err178];
+                      vErrors = [err180];
                     } else {
-                      vErrors.push(err178);
+                      vErrors.push(err180);
                     }
                     errors++;
                   }
                 }
-                if (data68.matchExpressions !== undefined) {
-                  const data71 = data68.matchExpressions;
-                  if (Array.isArray(data71)) {
-                    if (data71.length > 16) {
-                      const err179 = {
+                if (data69.matchExpressions !== undefined) {
+                  const data72 = data69.matchExpressions;
+                  if (Array.isArray(data72)) {
+                    if (data72.length > 16) {
+                      const err181 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -46777,18 +46811,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err179];
+                        vErrors = [err181];
                       } else {
-                        vErrors.push(err179);
+                        vErrors.push(err181);
                       }
                       errors++;
                     }
-                    const len10 = data71.length;
+                    const len10 = data72.length;
                     for (let i11 = 0; i11 < len10; i11++) {
-                      const data72 = data71[i11];
-                      if (data72 && typeof data72 == 'object' && !Array.isArray(data72)) {
-                        if (data72.key === undefined) {
-                          const err180 = {
+                      const data73 = data72[i11];
+                      if (data73 && typeof data73 == 'object' && !Array.isArray(data73)) {
+                        if (data73.key === undefined) {
+                          const err182 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -46797,14 +46831,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err180];
+                            vErrors = [err182];
                           } else {
-                            vErrors.push(err180);
+                            vErrors.push(err182);
                           }
                           errors++;
                         }
-                        if (data72.operator === undefined) {
-                          const err181 = {
+                        if (data73.operator === undefined) {
+                          const err183 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -46813,59 +46847,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err181];
+                            vErrors = [err183];
                           } else {
-                            vErrors.push(err181);
+                            vErrors.push(err183);
                           }
                           errors++;
                         }
-                        for (const key15 in data72) {
+                        for (const key15 in data73) {
                           if (!(key15 === 'key' || key15 === 'operator' || key15 === 'values')) {
-                            const err182 = {
+                            const err184 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key15 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err182];
-                            } else {
-                              vErrors.push(err182);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data72.key !== undefined) {
-                          const data73 = data72.key;
-                          if (typeof data73 === 'string') {
-                            if (data73.length > 317) {
-                              const err183 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err183];
-                              } else {
-                                vErrors.push(err183);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err184 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err184];
@@ -46875,10 +46871,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data72.operator !== undefined) {
-                          const data74 = data72.operator;
-                          if (typeof data74 !== 'string') {
-                            const err185 = {
+                        if (data73.key !== undefined) {
+                          const data74 = data73.key;
+                          if (typeof data74 === 'string') {
+                            if (data74.length > 317) {
+                              const err185 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err185];
+                              } else {
+                                vErrors.push(err185);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err186 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err186];
+                            } else {
+                              vErrors.push(err186);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data73.operator !== undefined) {
+                          const data75 = data73.operator;
+                          if (typeof data75 !== 'string') {
+                            const err187 = {
                               instancePath:
                                 instancePath +
                                 '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -46891,16 +46925,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err185];
+                              vErrors = [err187];
                             } else {
-                              vErrors.push(err185);
+                              vErrors.push(err187);
                             }
                             errors++;
                           }
                           if (
-                            !(data74 === 'In' || data74 === 'NotIn' || data74 === 'Exists' || data74 === 'DoesNotExist')
+                            !(data75 === 'In' || data75 === 'NotIn' || data75 === 'Exists' || data75 === 'DoesNotExist')
                           ) {
-                            const err186 = {
+                            const err188 = {
                               instancePath:
                                 instancePath +
                                 '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -46917,18 +46951,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err186];
+                              vErrors = [err188];
                             } else {
-                              vErrors.push(err186);
+                              vErrors.push(err188);
                             }
                             errors++;
                           }
                         }
-                        if (data72.values !== undefined) {
-                          const data75 = data72.values;
-                          if (Array.isArray(data75)) {
-                            if (data75.length > 32) {
-                              const err187 = {
+                        if (data73.values !== undefined) {
+                          const data76 = data73.values;
+                          if (Array.isArray(data76)) {
+                            if (data76.length > 32) {
+                              const err189 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -46941,18 +46975,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err187];
+                                vErrors = [err189];
                               } else {
-                                vErrors.push(err187);
+                                vErrors.push(err189);
                               }
                               errors++;
                             }
-                            const len11 = data75.length;
+                            const len11 = data76.length;
                             for (let i12 = 0; i12 < len11; i12++) {
-                              const data76 = data75[i12];
-                              if (typeof data76 === 'string') {
-                                if (data76.length > 63) {
-                                  const err188 = {
+                              const data77 = data76[i12];
+                              if (typeof data77 === 'string') {
+                                if (data77.length > 63) {
+                                  const err190 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -46966,14 +47000,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err188];
+                                    vErrors = [err190];
                                   } else {
-                                    vErrors.push(err188);
+                                    vErrors.push(err190);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err189 = {
+                                const err191 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -46987,15 +47021,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err189];
+                                  vErrors = [err191];
                                 } else {
-                                  vErrors.push(err189);
+                                  vErrors.push(err191);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err190 = {
+                            const err192 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11 + '/values',
                               schemaPath:
@@ -47005,15 +47039,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err190];
+                              vErrors = [err192];
                             } else {
-                              vErrors.push(err190);
+                              vErrors.push(err192);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err191 = {
+                        const err193 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i11,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -47022,15 +47056,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err191];
+                          vErrors = [err193];
                         } else {
-                          vErrors.push(err191);
+                          vErrors.push(err193);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err192 = {
+                    const err194 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -47039,15 +47073,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err192];
+                      vErrors = [err194];
                     } else {
-                      vErrors.push(err192);
+                      vErrors.push(err194);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err193 = {
+                const err195 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -47055,53 +47089,23 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err193];
+                  vErrors = [err195];
                 } else {
-                  vErrors.push(err193);
+                  vErrors.push(err195);
                 }
                 errors++;
               }
             }
-            if (data64.nodeMirror !== undefined) {
-              const data77 = data64.nodeMirror;
-              if (data77 && typeof data77 == 'object' && !Array.isArray(data77)) {
-                if (data77.nodeSelector === undefined) {
-                  const err194 = {
+            if (data65.nodeMirror !== undefined) {
+              const data78 = data65.nodeMirror;
+              if (data78 && typeof data78 == 'object' && !Array.isArray(data78)) {
+                if (data78.nodeSelector === undefined) {
+                  const err196 = {
                     instancePath: instancePath + '/spec/mirroring/nodeMirror',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
                     keyword: 'required',
                     params: { missingProperty: 'nodeSelector' },
                     message: "must have required property '" + 'nodeSelector' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err194];
-                  } else {
-                    vErrors.push(err194);
-                  }
-                  errors++;
-                }
-                if (data77.interface === undefined) {
-                  const err195 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'interface' },
-                    message: "must have required property '" + 'interface' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err195];
-                  } else {
-                    vErrors.push(err195);
-                  }
-                  errors++;
-                }
-                if (data77.direction === undefined) {
-                  const err196 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'direction' },
-                    message: "must have required property '" + 'direction' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err196];
@@ -47110,9 +47114,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key16 in data77) {
+                if (data78.interface === undefined) {
+                  const err197 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'interface' },
+                    message: "must have required property '" + 'interface' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err197];
+                  } else {
+                    vErrors.push(err197);
+                  }
+                  errors++;
+                }
+                if (data78.direction === undefined) {
+                  const err198 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'direction' },
+                    message: "must have required property '" + 'direction' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err198];
+                  } else {
+                    vErrors.push(err198);
+                  }
+                  errors++;
+                }
+                for (const key16 in data78) {
                   if (!(key16 === 'nodeSelector' || key16 === 'interface' || key16 === 'direction')) {
-                    const err197 = {
+                    const err199 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror',
                       schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/additionalProperties',
                       keyword: 'additionalProperties',
@@ -47120,19 +47154,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err197];
+                      vErrors = [err199];
                     } else {
-                      vErrors.push(err197);
+                      vErrors.push(err199);
                     }
                     errors++;
                   }
                 }
-                if (data77.nodeSelector !== undefined) {
-                  const data78 = data77.nodeSelector;
-                  if (data78 && typeof data78 == 'object' && !Array.isArray(data78)) {
-                    for (const key17 in data78) {
+                if (data78.nodeSelector !== undefined) {
+                  const data79 = data78.nodeSelector;
+                  if (data79 && typeof data79 == 'object' && !Array.isArray(data79)) {
+                    for (const key17 in data79) {
                       if (!(key17 === 'matchLabels' || key17 === 'matchExpressions')) {
-                        const err198 = {
+                        const err200 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/additionalProperties',
@@ -47141,18 +47175,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err198];
+                          vErrors = [err200];
                         } else {
-                          vErrors.push(err198);
+                          vErrors.push(err200);
                         }
                         errors++;
                       }
                     }
-                    if (data78.matchLabels !== undefined) {
-                      const data79 = data78.matchLabels;
-                      if (data79 && typeof data79 == 'object' && !Array.isArray(data79)) {
-                        if (Object.keys(data79).length > 32) {
-                          const err199 = {
+                    if (data79.matchLabels !== undefined) {
+                      const data80 = data79.matchLabels;
+                      if (data80 && typeof data80 == 'object' && !Array.isArray(data80)) {
+                        if (Object.keys(data80).length > 32) {
+                          const err201 = {
                             instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/maxProperties',
@@ -47161,17 +47195,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err199];
+                            vErrors = [err201];
                           } else {
-                            vErrors.push(err199);
+                            vErrors.push(err201);
                           }
                           errors++;
                         }
-                        for (const key18 in data79) {
-                          const data80 = data79[key18];
-                          if (typeof data80 === 'string') {
-                            if (data80.length > 63) {
-                              const err200 = {
+                        for (const key18 in data80) {
+                          const data81 = data80[key18];
+                          if (typeof data81 === 'string') {
+                            if (data81.length > 63) {
+                              const err202 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
@@ -47183,14 +47217,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err200];
+                                vErrors = [err202];
                               } else {
-                                vErrors.push(err200);
+                                vErrors.push(err202);
                               }
                               errors++;
                             }
                           } else {
-                            const err201 = {
+                            const err203 = {
                               instancePath:
                                 instancePath +
                                 '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
@@ -47202,15 +47236,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err201];
+                              vErrors = [err203];
                             } else {
-                              vErrors.push(err201);
+                              vErrors.push(err203);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err202 = {
+                        const err204 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/type',
@@ -47219,18 +47253,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err202];
+                          vErrors = [err204];
                         } else {
-                          vErrors.push(err202);
+                          vErrors.push(err204);
                         }
                         errors++;
                       }
                     }
-                    if (data78.matchExpressions !== undefined) {
-                      const data81 = data78.matchExpressions;
-                      if (Array.isArray(data81)) {
-                        if (data81.length > 16) {
-                          const err203 = {
+                    if (data79.matchExpressions !== undefined) {
+                      const data82 = data79.matchExpressions;
+                      if (Array.isArray(data82)) {
+                        if (data82.length > 16) {
+                          const err205 = {
                             instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/maxItems',
@@ -47239,18 +47273,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err203];
+                            vErrors = [err205];
                           } else {
-                            vErrors.push(err203);
+                            vErrors.push(err205);
                           }
                           errors++;
                         }
-                        const len12 = data81.length;
+                        const len12 = data82.length;
                         for (let i13 = 0; i13 < len12; i13++) {
-                          const data82 = data81[i13];
-                          if (data82 && typeof data82 == 'object' && !Array.isArray(data82)) {
-                            if (data82.key === undefined) {
-                              const err204 = {
+                          const data83 = data82[i13];
+                          if (data83 && typeof data83 == 'object' && !Array.isArray(data83)) {
+                            if (data83.key === undefined) {
+                              const err206 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i13,
                                 schemaPath:
@@ -47260,14 +47294,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err204];
+                                vErrors = [err206];
                               } else {
-                                vErrors.push(err204);
+                                vErrors.push(err206);
                               }
                               errors++;
                             }
-                            if (data82.operator === undefined) {
-                              const err205 = {
+                            if (data83.operator === undefined) {
+                              const err207 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i13,
                                 schemaPath:
@@ -47277,15 +47311,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err205];
+                                vErrors = [err207];
                               } else {
-                                vErrors.push(err205);
+                                vErrors.push(err207);
                               }
                               errors++;
                             }
-                            for (const key19 in data82) {
+                            for (const key19 in data83) {
                               if (!(key19 === 'key' || key19 === 'operator' || key19 === 'values')) {
-                                const err206 = {
+                                const err208 = {
                                   instancePath:
                                     instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i13,
                                   schemaPath:
@@ -47295,18 +47329,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err206];
+                                  vErrors = [err208];
                                 } else {
-                                  vErrors.push(err206);
+                                  vErrors.push(err208);
                                 }
                                 errors++;
                               }
                             }
-                            if (data82.key !== undefined) {
-                              const data83 = data82.key;
-                              if (typeof data83 === 'string') {
-                                if (data83.length > 317) {
-                                  const err207 = {
+                            if (data83.key !== undefined) {
+                              const data84 = data83.key;
+                              if (typeof data84 === 'string') {
+                                if (data84.length > 317) {
+                                  const err209 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -47319,14 +47353,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err207];
+                                    vErrors = [err209];
                                   } else {
-                                    vErrors.push(err207);
+                                    vErrors.push(err209);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err208 = {
+                                const err210 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -47339,17 +47373,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err208];
+                                  vErrors = [err210];
                                 } else {
-                                  vErrors.push(err208);
+                                  vErrors.push(err210);
                                 }
                                 errors++;
                               }
                             }
-                            if (data82.operator !== undefined) {
-                              const data84 = data82.operator;
-                              if (typeof data84 !== 'string') {
-                                const err209 = {
+                            if (data83.operator !== undefined) {
+                              const data85 = data83.operator;
+                              if (typeof data85 !== 'string') {
+                                const err211 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -47362,21 +47396,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err209];
+                                  vErrors = [err211];
                                 } else {
-                                  vErrors.push(err209);
+                                  vErrors.push(err211);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data84 === 'In' ||
-                                  data84 === 'NotIn' ||
-                                  data84 === 'Exists' ||
-                                  data84 === 'DoesNotExist'
+                                  data85 === 'In' ||
+                                  data85 === 'NotIn' ||
+                                  data85 === 'Exists' ||
+                                  data85 === 'DoesNotExist'
                                 )
                               ) {
-                                const err210 = {
+                                const err212 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -47393,18 +47427,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err210];
+                                  vErrors = [err212];
                                 } else {
-                                  vErrors.push(err210);
+                                  vErrors.push(err212);
                                 }
                                 errors++;
                               }
                             }
-                            if (data82.values !== undefined) {
-                              const data85 = data82.values;
-                              if (Array.isArray(data85)) {
-                                if (data85.length > 32) {
-                                  const err211 = {
+                            if (data83.values !== undefined) {
+                              const data86 = data83.values;
+                              if (Array.isArray(data86)) {
+                                if (data86.length > 32) {
+                                  const err213 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -47417,18 +47451,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err211];
+                                    vErrors = [err213];
                                   } else {
-                                    vErrors.push(err211);
+                                    vErrors.push(err213);
                                   }
                                   errors++;
                                 }
-                                const len13 = data85.length;
+                                const len13 = data86.length;
                                 for (let i14 = 0; i14 < len13; i14++) {
-                                  const data86 = data85[i14];
-                                  if (typeof data86 === 'string') {
-                                    if (data86.length > 63) {
-                                      const err212 = {
+                                  const data87 = data86[i14];
+                                  if (typeof data87 === 'string') {
+                                    if (data87.length > 63) {
+                                      const err214 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -47442,14 +47476,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err212];
+                                        vErrors = [err214];
                                       } else {
-                                        vErrors.push(err212);
+                                        vErrors.push(err214);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err213 = {
+                                    const err215 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -47463,15 +47497,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err213];
+                                      vErrors = [err215];
                                     } else {
-                                      vErrors.push(err213);
+                                      vErrors.push(err215);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err214 = {
+                                const err216 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -47484,15 +47518,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err214];
+                                  vErrors = [err216];
                                 } else {
-                                  vErrors.push(err214);
+                                  vErrors.push(err216);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err215 = {
+                            const err217 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i13,
                               schemaPath:
@@ -47502,15 +47536,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err215];
+                              vErrors = [err217];
                             } else {
-                              vErrors.push(err215);
+                              vErrors.push(err217);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err216 = {
+                        const err218 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/type',
@@ -47519,57 +47553,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err216];
+                          vErrors = [err218];
                         } else {
-                          vErrors.push(err216);
+                          vErrors.push(err218);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err217 = {
+                    const err219 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/type',
                       keyword: 'type',
                       params: { type: 'object' },
                       message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err217];
-                    } else {
-                      vErrors.push(err217);
-                    }
-                    errors++;
-                  }
-                }
-                if (data77.interface !== undefined) {
-                  const data87 = data77.interface;
-                  if (typeof data87 === 'string') {
-                    if (data87.length > 32) {
-                      const err218 = {
-                        instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
-                        schemaPath:
-                          '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 32 },
-                        message: 'must NOT have more than 32 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err218];
-                      } else {
-                        vErrors.push(err218);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err219 = {
-                      instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
-                      schemaPath:
-                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err219];
@@ -47579,10 +47577,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data77.direction !== undefined) {
-                  const data88 = data77.direction;
-                  if (typeof data88 !== 'string') {
-                    const err220 = {
+                if (data78.interface !== undefined) {
+                  const data88 = data78.interface;
+                  if (typeof data88 === 'string') {
+                    if (data88.length > 32) {
+                      const err220 = {
+                        instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
+                        schemaPath:
+                          '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err220];
+                      } else {
+                        vErrors.push(err220);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err221 = {
+                      instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err221];
+                    } else {
+                      vErrors.push(err221);
+                    }
+                    errors++;
+                  }
+                }
+                if (data78.direction !== undefined) {
+                  const data89 = data78.direction;
+                  if (typeof data89 !== 'string') {
+                    const err222 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/type',
@@ -47591,14 +47625,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err220];
+                      vErrors = [err222];
                     } else {
-                      vErrors.push(err220);
+                      vErrors.push(err222);
                     }
                     errors++;
                   }
-                  if (!(data88 === 'Ingress' || data88 === 'Egress' || data88 === 'Both')) {
-                    const err221 = {
+                  if (!(data89 === 'Ingress' || data89 === 'Egress' || data89 === 'Both')) {
+                    const err223 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/enum',
@@ -47610,15 +47644,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err221];
+                      vErrors = [err223];
                     } else {
-                      vErrors.push(err221);
+                      vErrors.push(err223);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err222 = {
+                const err224 = {
                   instancePath: instancePath + '/spec/mirroring/nodeMirror',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/type',
                   keyword: 'type',
@@ -47626,17 +47660,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err222];
+                  vErrors = [err224];
                 } else {
-                  vErrors.push(err222);
+                  vErrors.push(err224);
                 }
                 errors++;
               }
             }
-            if (data64.sessionsPerNamespace !== undefined) {
-              const data89 = data64.sessionsPerNamespace;
-              if (!(typeof data89 == 'number' && !(data89 % 1) && !isNaN(data89) && isFinite(data89))) {
-                const err223 = {
+            if (data65.sessionsPerNamespace !== undefined) {
+              const data90 = data65.sessionsPerNamespace;
+              if (!(typeof data90 == 'number' && !(data90 % 1) && !isNaN(data90) && isFinite(data90))) {
+                const err225 = {
                   instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
                   keyword: 'type',
@@ -47644,15 +47678,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err223];
+                  vErrors = [err225];
                 } else {
-                  vErrors.push(err223);
+                  vErrors.push(err225);
                 }
                 errors++;
               }
-              if (typeof data89 == 'number' && isFinite(data89)) {
-                if (data89 > 1000 || isNaN(data89)) {
-                  const err224 = {
+              if (typeof data90 == 'number' && isFinite(data90)) {
+                if (data90 > 1000 || isNaN(data90)) {
+                  const err226 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
                     keyword: 'maximum',
@@ -47660,14 +47694,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err224];
+                    vErrors = [err226];
                   } else {
-                    vErrors.push(err224);
+                    vErrors.push(err226);
                   }
                   errors++;
                 }
-                if (data89 < 0 || isNaN(data89)) {
-                  const err225 = {
+                if (data90 < 0 || isNaN(data90)) {
+                  const err227 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
                     keyword: 'minimum',
@@ -47675,16 +47709,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 0',
                   };
                   if (vErrors === null) {
-                    vErrors = [err225];
+                    vErrors = [err227];
                   } else {
-                    vErrors.push(err225);
+                    vErrors.push(err227);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err226 = {
+            const err228 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -47692,19 +47726,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err226];
+              vErrors = [err228];
             } else {
-              vErrors.push(err226);
+              vErrors.push(err228);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data90 = data3.database;
-          if (data90 && typeof data90 == 'object' && !Array.isArray(data90)) {
-            for (const key20 in data90) {
+          const data91 = data3.database;
+          if (data91 && typeof data91 == 'object' && !Array.isArray(data91)) {
+            for (const key20 in data91) {
               if (!(key20 === 'northbound' || key20 === 'southbound' || key20 === 'tlsSecret')) {
-                const err227 = {
+                const err229 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
@@ -47712,18 +47746,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err227];
+                  vErrors = [err229];
                 } else {
-                  vErrors.push(err227);
+                  vErrors.push(err229);
                 }
                 errors++;
               }
             }
-            if (data90.northbound !== undefined) {
-              const data91 = data90.northbound;
-              if (Array.isArray(data91)) {
-                if (data91.length > 5) {
-                  const err228 = {
+            if (data91.northbound !== undefined) {
+              const data92 = data91.northbound;
+              if (Array.isArray(data92)) {
+                if (data92.length > 5) {
+                  const err230 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -47731,14 +47765,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err228];
+                    vErrors = [err230];
                   } else {
-                    vErrors.push(err228);
+                    vErrors.push(err230);
                   }
                   errors++;
                 }
-                if (data91.length < 1) {
-                  const err229 = {
+                if (data92.length < 1) {
+                  const err231 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -47746,18 +47780,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err229];
+                    vErrors = [err231];
                   } else {
-                    vErrors.push(err229);
+                    vErrors.push(err231);
                   }
                   errors++;
                 }
-                const len14 = data91.length;
+                const len14 = data92.length;
                 for (let i15 = 0; i15 < len14; i15++) {
-                  const data92 = data91[i15];
-                  if (typeof data92 === 'string') {
-                    if (data92.length > 253) {
-                      const err230 = {
+                  const data93 = data92[i15];
+                  if (typeof data93 === 'string') {
+                    if (data93.length > 253) {
+                      const err232 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i15,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -47765,14 +47799,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err230];
+                        vErrors = [err232];
                       } else {
-                        vErrors.push(err230);
+                        vErrors.push(err232);
                       }
                       errors++;
                     }
                   } else {
-                    const err231 = {
+                    const err233 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i15,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -47780,15 +47814,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err231];
+                      vErrors = [err233];
                     } else {
-                      vErrors.push(err231);
+                      vErrors.push(err233);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err232 = {
+                const err234 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -47796,18 +47830,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err232];
+                  vErrors = [err234];
                 } else {
-                  vErrors.push(err232);
+                  vErrors.push(err234);
                 }
                 errors++;
               }
             }
-            if (data90.southbound !== undefined) {
-              const data93 = data90.southbound;
-              if (Array.isArray(data93)) {
-                if (data93.length > 5) {
-                  const err233 = {
+            if (data91.southbound !== undefined) {
+              const data94 = data91.southbound;
+              if (Array.isArray(data94)) {
+                if (data94.length > 5) {
+                  const err235 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -47815,14 +47849,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err233];
+                    vErrors = [err235];
                   } else {
-                    vErrors.push(err233);
+                    vErrors.push(err235);
                   }
                   errors++;
                 }
-                if (data93.length < 1) {
-                  const err234 = {
+                if (data94.length < 1) {
+                  const err236 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -47830,18 +47864,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err234];
+                    vErrors = [err236];
                   } else {
-                    vErrors.push(err234);
+                    vErrors.push(err236);
                   }
                   errors++;
                 }
-                const len15 = data93.length;
+                const len15 = data94.length;
                 for (let i16 = 0; i16 < len15; i16++) {
-                  const data94 = data93[i16];
-                  if (typeof data94 === 'string') {
-                    if (data94.length > 253) {
-                      const err235 = {
+                  const data95 = data94[i16];
+                  if (typeof data95 === 'string') {
+                    if (data95.length > 253) {
+                      const err237 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i16,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -47849,14 +47883,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err235];
+                        vErrors = [err237];
                       } else {
-                        vErrors.push(err235);
+                        vErrors.push(err237);
                       }
                       errors++;
                     }
                   } else {
-                    const err236 = {
+                    const err238 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i16,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -47864,54 +47898,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err236];
+                      vErrors = [err238];
                     } else {
-                      vErrors.push(err236);
+                      vErrors.push(err238);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err237 = {
+                const err239 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err237];
-                } else {
-                  vErrors.push(err237);
-                }
-                errors++;
-              }
-            }
-            if (data90.tlsSecret !== undefined) {
-              const data95 = data90.tlsSecret;
-              if (typeof data95 === 'string') {
-                if (data95.length > 253) {
-                  const err238 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err238];
-                  } else {
-                    vErrors.push(err238);
-                  }
-                  errors++;
-                }
-              } else {
-                const err239 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err239];
@@ -47921,8 +47921,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data91.tlsSecret !== undefined) {
+              const data96 = data91.tlsSecret;
+              if (typeof data96 === 'string') {
+                if (data96.length > 253) {
+                  const err240 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err240];
+                  } else {
+                    vErrors.push(err240);
+                  }
+                  errors++;
+                }
+              } else {
+                const err241 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err241];
+                } else {
+                  vErrors.push(err241);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err240 = {
+            const err242 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -47930,15 +47964,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err240];
+              vErrors = [err242];
             } else {
-              vErrors.push(err240);
+              vErrors.push(err242);
             }
             errors++;
           }
         }
       } else {
-        const err241 = {
+        const err243 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -47946,17 +47980,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err241];
+          vErrors = [err243];
         } else {
-          vErrors.push(err241);
+          vErrors.push(err243);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data96 = data.status;
-      if (!(data96 && typeof data96 == 'object' && !Array.isArray(data96))) {
-        const err242 = {
+      const data97 = data.status;
+      if (!(data97 && typeof data97 == 'object' && !Array.isArray(data97))) {
+        const err244 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -47964,15 +47998,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err242];
+          vErrors = [err244];
         } else {
-          vErrors.push(err242);
+          vErrors.push(err244);
         }
         errors++;
       }
     }
   } else {
-    const err243 = {
+    const err245 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -47980,9 +48014,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err243];
+      vErrors = [err245];
     } else {
-      vErrors.push(err243);
+      vErrors.push(err245);
     }
     errors++;
   }

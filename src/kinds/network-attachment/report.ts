@@ -1,16 +1,17 @@
 /** What `kubectl get vatt` shows: how many of the selected pods have the interface, and why others have not. */
 
-import type { Verdict } from '../../api/index.ts';
+import { defaultName, type Verdict } from '../../api/index.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { hasFeature } from '../../model/role.ts';
 import { refusalOf } from '../../model/role-refusals.ts';
 import { type Finding, verdict } from '../../model/verdict.ts';
-import type { Derivation, World } from '../../store/store.ts';
+import type { World } from '../../store/store.ts';
 import { ipFinding } from '../../topology/addressing/ip-findings.ts';
 import { ipReferences, subnetRefusal } from '../../topology/addressing/ip-references.ts';
 import { type AttachedPods, isOnRequest, podsOfAttachment } from '../../topology/attachments/attachments.ts';
+import { isDropInDisabled, nodesWithoutDropIn, nodesWithoutMark } from '../../topology/attachments/drop-in-nodes.ts';
 import { listedServiceFinding } from '../../topology/attachments/endpoint-slices.ts';
 import { isBeingReplaced, misplacedVerdict } from '../../topology/misplaced-pods/eviction.ts';
 import { isLateAttachment } from '../../topology/misplaced-pods/misplaced-pods.ts';
@@ -33,7 +34,10 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
       ),
       Programmed: { status: 'True', reason: 'Programmed', message: '' },
       Ready:
-        withoutDropIn(world, attachment) ?? replacingPods(world, attachment, pods) ?? ready(world, attachment, pods),
+        withoutDropIn(world, attachment) ??
+        takenDefinition(world, attachment, pods) ??
+        replacingPods(world, attachment, pods) ??
+        onceMarked(world, attachment, ready(world, attachment, pods)),
     },
     recordsEdits: true,
     status: {
@@ -42,18 +46,33 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
   };
 }
 
-/** The nodes whose container runtime does not call our plugin, sorted. */
-const nodesWithoutDropIn: Derivation<Inputs, readonly string[]> = {
-  name: 'nodesWithoutDropIn',
-  compute: (world) =>
-    world
-      .all('NodeNetwork')
-      .filter((node) => world.get('NodeNetwork', node)?.dropIn === 'Unsupported' && world.get('Node', node)),
-};
+/** Holds back a true `Ready` until the nodes make the namespace's new pods wait for their interfaces. */
+function onceMarked(world: World<Inputs>, attachment: Inputs['NetworkAttachment'], otherwise: Verdict): Verdict {
+  // A preview is no running program, and has no agents to wait for.
+  if (otherwise.status !== 'True' || !needsDropIn(world, attachment) || !world.get('Program', defaultName))
+    return otherwise;
+  const nodes = nodesWithoutMark(world, attachment.meta);
+  if (nodes.length === 0) return otherwise;
+  return {
+    status: 'False',
+    reason: 'NodesPending',
+    message: `New pods on ${nodes.length === 1 ? 'node' : 'nodes'} ${some(nodes)} would start without ${attachment.spec.interface}, because the Subnetes agent there has not seen this NetworkAttachment yet. If this lasts, ask the network admin to check that agent.`,
+  };
+}
+
+const needsDropIn = (world: World<Inputs>, attachment: Inputs['NetworkAttachment']): boolean =>
+  hasFeature(world, 'dropIn') && !isOnRequest(attachment);
 
 /** `Ready` while pods on some nodes would start without the interface. */
 function withoutDropIn(world: World<Inputs>, attachment: Inputs['NetworkAttachment']): Verdict | undefined {
-  const nodes = hasFeature(world, 'dropIn') && !isOnRequest(attachment) ? world.derive(nodesWithoutDropIn, '') : [];
+  if (!needsDropIn(world, attachment)) return undefined;
+  if (world.derive(isDropInDisabled, ''))
+    return {
+      status: 'False',
+      reason: 'DropInDisabled',
+      message: `Pods start without ${attachment.spec.interface}, because the NetworkConfig has spec.dropIn: Disabled. Write provision: OnRequest, and request the interface through Multus.`,
+    };
+  const nodes = world.derive(nodesWithoutDropIn, '');
   if (nodes.length === 0) return undefined;
   return {
     status: 'False',
@@ -119,7 +138,7 @@ function ready(
     return {
       status: 'True',
       reason: 'NotRequested',
-      message: `No selected pod has asked for the interface. ${requestAdvice(world, meta)}`,
+      message: `No selected pod has asked for the interface. With Multus installed, write ${meta.name} in a pod's annotation k8s.v1.cni.cncf.io/networks, or as multus.networkName in a VirtualMachine.`,
     };
   if (ips.length === 0)
     return {
@@ -137,11 +156,21 @@ function ready(
   };
 }
 
-function requestAdvice(world: World<Inputs>, { namespace, name }: Inputs['NetworkAttachment']['meta']): string {
+/** `Ready` while Multus knows another network by this name. Pods that have the interface show that a definition of another name is in use. */
+function takenDefinition(
+  world: World<Inputs>,
+  attachment: Inputs['NetworkAttachment'],
+  { ips }: AttachedPods,
+): Verdict | undefined {
+  if (!isOnRequest(attachment) || ips.length > 0) return undefined;
+  const { namespace, name } = attachment.meta;
   const definition = world.get('NetworkAttachmentDefinition', `${namespace}/${name}`);
-  if (definition && definition.attachment !== name)
-    return `NetworkAttachmentDefinition ${name} describes another network. Give this NetworkAttachment another name, or delete that definition.`;
-  return `With Multus installed, write ${name} in a pod's annotation k8s.v1.cni.cncf.io/networks, or as multus.networkName in a VirtualMachine.`;
+  if (!definition || definition.attachment === name) return undefined;
+  return {
+    status: 'False',
+    reason: 'DefinitionTaken',
+    message: `NetworkAttachmentDefinition ${name} describes another network. Give this NetworkAttachment another name, or delete that definition.`,
+  };
 }
 
 const some = (names: readonly string[]): string => `${names.slice(0, 3).join(', ')}${names.length > 3 ? ', …' : ''}`;

@@ -1,10 +1,12 @@
 /** What the pods of a node need when another network plugin gives them eth0. */
+import { formatMarks } from '../../model/namespace-marks.ts';
 import { hasFeature } from '../../model/role.ts';
 import { refusalOf } from '../../model/role-refusals.ts';
 import { remark } from '../../model/verdict.ts';
 import { asNetwork } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { isOnRequest } from '../../topology/attachments/attachments.ts';
+import { isDropInDisabled } from '../../topology/attachments/drop-in-nodes.ts';
 import { apiServerAddresses } from '../../topology/host/host-networks.ts';
 import { configOf } from '../../topology/join-network/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
@@ -14,6 +16,7 @@ import type { NodeFeature } from '../feature.ts';
 export const markedNamespaces: Derivation<AgentInputs, readonly string[]> = {
   name: 'markedNamespaces',
   compute(world) {
+    if (world.derive(isDropInDisabled, '')) return [];
     const attachments = world
       .all('NetworkAttachment')
       .map((key) => world.get('NetworkAttachment', key)!)
@@ -34,15 +37,27 @@ export function clusterDestinations(world: World<AgentInputs>): readonly string[
   return [...new Set([...podCidrs, ...serviceCidrs, ...hosts.map(asNetwork)])];
 }
 
+/** A derivation, so that other changes of the report compute no hashes. */
+const reportedMarks: Derivation<AgentInputs, string> = {
+  name: 'reportedMarks',
+  compute: (world) => formatMarks(world.get('DropIn', local)?.marked ?? []),
+};
+
 /** Reports whether the runtime calls our plugin. A cluster that uses only Multus needs no drop-in, so its nodes stay Ready without one. */
 export const dropInHealth: NodeFeature = {
   isChecked: (world) => !hasFeature(world, 'dropIn') || world.get('DropIn', local) !== undefined,
   status(world) {
     const facts = world.get('DropIn', local);
-    return facts ? { dropIn: facts.problem ? 'Unsupported' : 'Installed' } : {};
+    if (!facts) return {};
+    const isCalled = !facts.problem && !world.derive(isDropInDisabled, '');
+    return { dropIn: isCalled ? 'Installed' : 'Unsupported', markedNamespaces: world.derive(reportedMarks, '') };
   },
   *findings(world, node) {
     const problem = world.get('DropIn', local)?.problem;
+    if (hasFeature(world, 'dropIn') && world.derive(isDropInDisabled, '') && !problem?.isFault) {
+      yield remark('Pods get interfaces only through Multus, because the NetworkConfig has spec.dropIn: Disabled.');
+      return;
+    }
     if (!problem) return;
     const alternative = problem.isFault
       ? ''

@@ -1,7 +1,10 @@
 // What a node does beside another network plugin: links for cluster Services and egress, requests of Multus, and the wrong role.
+
 import assert from 'node:assert/strict';
-import { readdir, rm } from 'node:fs/promises';
+import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { deadlineFileOf } from '../../../operator/agent/beside/expiry.ts';
+import { asNetwork } from '../../../src/net/text.ts';
 import { relayUdpPort, tunnelPorts } from '../../../src/net/tunnel.ts';
 import {
   addressesOn,
@@ -124,6 +127,13 @@ describe('a node beside another network plugin', function () {
     }
   });
 
+  it("lets a Vpc reach a listed part of the other plugin's pod range", async () => {
+    const { addresses } = servers[1]!;
+    await cluster.apply(vpc('red', { clusterServices, allowedPrivateCidrs: addresses.map(asNetwork) }));
+    for (const address of addresses)
+      await eventually(`${address} answers`, 30, () => tcp(guest.from, address, 5353)(1));
+  });
+
   it('gives a pod all its interfaces or none', async () => {
     const second = attachment('second', {
       podSelector: { matchLabels: { app: 'two' } },
@@ -161,6 +171,85 @@ describe('a node beside another network plugin', function () {
     await awaitWarning(cluster, 'early', /runs without net1 of NetworkAttachment db/);
     const warned = ['--field-selector=reason=InterfaceMissing', '-o', 'jsonpath={.items[*].involvedObject.name}'];
     assert.equal(await cluster.kubectl('get', 'events', '-n', 'shop', ...warned), 'early');
+  });
+
+  it('unplugs an interface whose DEL the agent has missed, and plugs it in again', async () => {
+    const pod = await run('plugged', 'vm');
+    const runner = cluster.runners.get('n1')!;
+    const plug = () => runner.addInterface('shop', 'plugged', 'net1', { attachment: 'vm' });
+    await plug();
+    await cluster.agents.get('n1')!.kill();
+    const { binDirectory, confDirectory, netns: nodeNetns } = cluster.bed.node('n1');
+    const network = readNetwork(confDirectory)!;
+    const { marks: _, ...own } = network.plugins[1]!;
+    const { containerId } = runner.sandbox('shop', 'plugged');
+    const sandbox = { containerId, netns: `/run/netns/${pod.netns}`, ifName: 'net1', args: {} };
+    await callCni({ binDirectory, nodeNetns }, { ...network, plugins: [{ ...own, attachment: 'vm' }] }, 'DEL', sandbox);
+    assert.equal((await addressesOn(pod)).length, 2);
+    await cluster.restartAgent('n1');
+    await eventually('the interface is gone', 30, async () => (await addressesOn(pod)).length === 0);
+    await plug();
+    await assertReaches(guest.from, (await addressesOn(pod))[0]!);
+  });
+
+  it('refuses the retries of a waiting pod at once while the controller is away', async () => {
+    await cluster.controller.kill();
+    await cluster.createPod('retried', { namespace: 'shop', node: 'n1', labels: { app: 'db' } });
+    await awaitWarning(cluster, 'retried', /still has no network: no IP object/);
+    await cluster.restartController();
+    assert.equal((await addressesOn(await cluster.pod('retried', 'shop'))).length, 2);
+  });
+
+  it('makes pods wait only briefly after its DaemonSet is deleted', async () => {
+    const labels = { app: 'agent' };
+    const spec = { nodeSelector: { no: 'node' }, containers: [{ name: 'agent', image: 'none' }] };
+    await cluster.apply({
+      apiVersion: 'apps/v1',
+      kind: 'DaemonSet',
+      metadata: { name: 'agent', namespace: 'subnetes-system' },
+      spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
+    });
+    const socket = String(readNetwork(cluster.bed.node('n1').confDirectory)!.plugins[1]!.socket);
+    const minutesAfterStop = async () => {
+      await cluster.agents.get('n1')!.stop();
+      const { mtimeMs } = await stat(deadlineFileOf(socket));
+      const minutes = Math.ceil((mtimeMs - Date.now()) / 60_000);
+      await cluster.restartAgent('n1');
+      return minutes;
+    };
+    await cluster.restartAgent('n1');
+    assert.equal(await minutesAfterStop(), 15);
+    await cluster.kubectl('delete', 'daemonset/agent', '-n', 'subnetes-system');
+    assert.equal(await minutesAfterStop(), 1);
+  });
+
+  it('has no drop-in while that is switched off, and stays Ready', async () => {
+    const set = (dropIn: string) =>
+      cluster.kubectl('patch', 'networkconfig/default', '--type=merge', '-p', JSON.stringify({ spec: { dropIn } }));
+    const awaitReason = (reason: string) =>
+      cluster.wait('vatt/db', `jsonpath={.status.conditions[?(@.type=="Ready")].reason}=${reason}`, 30, '-n', 'shop');
+    const hasDropIn = () => readNetwork(cluster.bed.node('n1').confDirectory)!.plugins.length > 1;
+    await set('Disabled');
+    await awaitReason('DropInDisabled');
+    await cluster.wait('vnode/n1', 'jsonpath={.status.dropIn}=Unsupported');
+    await eventually('the drop-in is gone', 10, async () => !hasDropIn());
+    await cluster.wait('vnode/n1');
+    await set('Enabled');
+    await awaitReason('PodsPending');
+    assert.ok(hasDropIn());
+  });
+
+  it("holds up Ready of a namespace's first NetworkAttachment while its agent is away", async () => {
+    await cluster.namespaces('late');
+    await cluster.agents.get('n1')!.kill();
+    await cluster.apply({ ...attachment('db'), metadata: { name: 'db', namespace: 'late' } });
+    await eventually('the condition names the node', 30, async () =>
+      (await cluster.kubectl('get', 'vatt/db', '-n', 'late', '-o', 'json')).includes('New pods on node n1 would'),
+    );
+    await cluster.restartAgent('n1');
+    await cluster.wait('vatt/db', 'condition=Ready', 30, '-n', 'late');
+    const pod = await cluster.runPod('first', { namespace: 'late', node: 'n1', labels: { app: 'db' } });
+    assert.equal((await addressesOn(pod)).length, 2);
   });
 
   it('releases a port when its link disappears', async () => {

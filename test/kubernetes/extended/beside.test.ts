@@ -1,8 +1,10 @@
 // The drop-in file with a real containerd and kubelet, beside the reference plugin ptp.
+
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { deadlineFileOf } from '../../../operator/agent/beside/expiry.ts';
 import type { BedNode } from '../../support/bed/bed-node.ts';
 import {
   addressesOn,
@@ -21,6 +23,7 @@ import { distribution } from '../../support/bed/distribution.ts';
 import { vpc } from '../../support/expect/objects.ts';
 import { Conversation, serveEcho } from '../../support/packets/conversation.ts';
 import { assertReaches, eventually } from '../../support/packets/traffic.ts';
+import { serveUdpSizes, udp } from '../../support/packets/udp-echo.ts';
 
 describe('the drop-in file on real nodes', function () {
   this.timeout(300_000);
@@ -71,6 +74,7 @@ describe('the drop-in file on real nodes', function () {
       },
     });
     n1 = cluster.bed.node('n1');
+    assert.ok(!hasDropIn('reference'), 'no NetworkAttachment needs the drop-in yet');
     await cluster.namespaces('shop');
     await cluster.wait('serviceaccount/default', 'create', 60, '-n', 'shop');
     await cluster.apply(
@@ -120,6 +124,8 @@ describe('the drop-in file on real nodes', function () {
     const outside = cluster.bed.external.underlayHost;
     await outside.route('10.244.1.0/24', n1.address.ipv4);
     await assertReaches(outside.from, pod.ipv4!);
+    await serveUdpSizes(cluster.bed.manifest, pod.netns, 7002);
+    assert.equal(await udp(outside.from, pod.ipv4!, 7002)(10), '1');
     await cluster.deletePod('all', 'shop');
   });
 
@@ -215,6 +221,28 @@ describe('the drop-in file on real nodes', function () {
     await awaitWarning(cluster, 'booted', /the Subnetes agent is not running on node n1/);
     await cluster.restartAgent('n1');
     await assertReaches((await cluster.pod('booted', 'shop')).from, inVpc[0]!);
+  });
+
+  it('holds up no pod after a node upgrade has emptied the folder of executables', async () => {
+    await cluster.powerOff('n1');
+    for (const name of await readdir(n1.binDirectory))
+      if (name.includes('subnetes')) await rm(join(n1.binDirectory, name), { recursive: true });
+    await n1.powerOn();
+    await routeToOtherNodes(cluster.bed, n1);
+    await assertUnharmed('after-upgrade');
+    await cluster.restartAgent('n1');
+    await eventually('the drop-in is back', 30, async () => hasDropIn('reference'));
+    await assertGetsNet1('upgraded');
+  });
+
+  it('needs neither agent nor executable once its deadline has passed', async () => {
+    const { socket } = JSON.parse(await readFile(join(n1.confDirectory, 'reference/90-subnetes.conf'), 'utf8'));
+    await cluster.agents.get('n1')!.kill();
+    await n1.machine!.exec('touch', [deadlineFileOf(socket)]);
+    await cluster.runPod('forgotten', { ...selected, labels: {} });
+    await rm(join(n1.binDirectory, 'subnetes'));
+    await assertUnharmed('expired');
+    await cluster.restartAgent('n1');
   });
 
   it('is removed without failing a pod whose other plugin is slow, and leaves the node as it was', async () => {

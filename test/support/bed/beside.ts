@@ -1,8 +1,8 @@
 // A cluster in which the reference plugins ptp and host-local give pods eth0, and Subnetes has the secondary role. Nothing serves ClusterIPs.
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
 import { copyFile, mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { markOf } from '../../../src/model/namespace-marks.ts';
 import { DebianPrograms } from '../../../tools/debian-programs.ts';
 import { subnet } from '../expect/objects.ts';
 import { eventually } from '../packets/traffic.ts';
@@ -88,10 +88,13 @@ export async function writeCniFile({ confDirectory }: BedNode, name: string, con
 }
 
 /** Waits until every agent has seen the first NetworkAttachment of a namespace. A pod that starts earlier gets no interface. */
-export async function awaitMarks({ bed }: Cluster, namespace: string): Promise<void> {
-  await eventually(`namespace ${namespace} is marked`, 30, async () =>
-    bed.nodes.every(({ confDirectory }) => existsSync(join(confDirectory, 'subnetes.d', namespace))),
-  );
+export async function awaitMarks(cluster: Cluster, namespace: string): Promise<void> {
+  for (const { name } of cluster.bed.nodes)
+    await eventually(`namespace ${namespace} is marked on ${name}`, 30, async () =>
+      (await cluster.kubectl('get', `vnode/${name}`, '-o', 'jsonpath={.status.markedNamespaces}')).includes(
+        markOf(namespace),
+      ),
+    );
 }
 
 /** The global addresses of one of a pod's interfaces, IPv4 first; none if the pod lacks the interface. */

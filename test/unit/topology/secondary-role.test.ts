@@ -5,8 +5,11 @@ import { stringify } from 'yaml';
 import { ipStep } from '../../../src/allocation/lifecycle.ts';
 import { apiVersion } from '../../../src/api/index.ts';
 import { changeViolations } from '../../../src/api/validate.ts';
+import { report } from '../../../src/kinds/network-attachment/report.ts';
 import { idOf, ownKind } from '../../../src/manifests/complete.ts';
 import { readManifest } from '../../../src/manifests/documents.ts';
+import { definitionConfig } from '../../../src/model/kubernetes/multus.ts';
+import { formatMarks } from '../../../src/model/namespace-marks.ts';
 import type { Role } from '../../../src/model/role.ts';
 import { lint } from '../../../src/preview/lint/lint.ts';
 import { slicesToWrite } from '../../../src/topology/attachments/endpoint-slices.ts';
@@ -159,6 +162,14 @@ describe('beside another network plugin', () => {
       .apply(`${service()} ${ownLabel}`, attachment('services: [db]'));
     assert.deepEqual(history.status('NetworkAttachment/t/lan').pods, { attached: 1, pending: 1, shadowed: 0 });
     assert.match(history.says('IP/t/plain-net1'), /^NotRequested: .* Recreate the pod/);
+    const readers = history.apply(
+      'IP t/public {subnet: campus, floating: true, interface: net1, target: {kind: Pod, name: plain}}',
+      'SecurityGroup t/a {podSelector: {}}',
+      'QoSPolicy t/a {podSelector: {}, egress: {rate: 10M}}',
+    );
+    assert.match(readers.says('IP/t/public'), /^InterfaceMissing: Pod plain runs without net1.* Recreate the pod/);
+    assert.equal(readers.status('SecurityGroup/t/a').members, 1);
+    assert.deepEqual(readers.status('QoSPolicy/t/a').pods, { selected: 1, shadowed: 0 });
     const [slice] = history.now.world.derive(slicesToWrite, 't/db');
     assert.deepEqual(
       slice?.endpoints?.map(({ targetRef }) => targetRef?.name),
@@ -172,6 +183,59 @@ describe('beside another network plugin', () => {
     const history = base.apply('NodeNetwork n1 with {status: {chassis: n1, dropIn: Unsupported}}');
     assert.match(history.says('NetworkAttachment/t/lan'), /^DropInUnsupported: Pods on node n1 .* OnRequest/);
     assert.match(after(history, attachment('provision: OnRequest')).says('NetworkAttachment/t/lan'), /^InForce/);
+  });
+
+  it('a NetworkAttachment needs Multus if the drop-in is switched off', () => {
+    const history = base.apply(secondaryConfig('dropIn: Disabled'));
+    assert.match(history.says('NetworkAttachment/t/lan'), /^DropInDisabled: .* OnRequest/);
+    const fixed = history.apply(attachment('provision: OnRequest'));
+    assert.match(fixed.says('NetworkAttachment/t/lan'), /^InForce/);
+  });
+
+  it('a NetworkAttachment is not Ready while Multus knows another network by its name', () => {
+    const reasonWith = (config: string) => {
+      const definition = `NetworkAttachmentDefinition t/lan {config: '${config}'}`;
+      const lines = [secondaryConfig(), attachment('provision: OnRequest'), definition];
+      return report(storeOf(lines.map((each) => object(sketch(each)))).world, 't/lan')?.verdicts.Ready.reason;
+    };
+    assert.deepEqual(['{}', definitionConfig('lan')].map(reasonWith), ['DefinitionTaken', 'NoMatchingPods']);
+  });
+
+  it('a NetworkAttachment is Ready when each of our running nodes has reported its namespace', () => {
+    const node = (status: string, labels = '') =>
+      `Node n2 with {labels: {${labels}}, status: {conditions: [{type: Ready, status: "${status}"}]}}`;
+    const reports = (name: string, ...namespaces: readonly string[]) =>
+      `NodeNetwork ${name} with {status: {dropIn: Installed, markedNamespaces: "${formatMarks(namespaces)}"}}`;
+    const cluster = (...lines: readonly string[]) =>
+      History.of(...besideAnotherPlugin, reports('n1', 's', 't'), ...lines);
+    const readyIn = ({ now }: History): string => {
+      const store = storeOf(now.objects.values() as never);
+      store.put('Program', 'default', { role: 'Secondary' });
+      const { reason, message } = report(store.world, 't/lan')!.verdicts.Ready;
+      return `${reason}: ${message}`;
+    };
+    for (const lines of [[], [reports('n2')], [reports('n2', 's')]])
+      assert.match(readyIn(cluster(node('True'), ...lines)), /^NodesPending: New pods on node n2 /);
+    for (const history of [
+      cluster(node('True'), reports('n2', 't')),
+      cluster(node('True'), 'NodeNetwork n2 with {status: {dropIn: Installed}}'),
+      cluster(node('Unknown'), reports('n2')),
+      cluster(node('True', 'subnetes.io/foreign: ""'), 'NodeNetwork n2 with {status: {dropIn: Unsupported}}'),
+      cluster().apply(node('True')),
+    ])
+      assert.match(readyIn(history), /^InForce/);
+  });
+
+  it("a narrow entry of allowedPrivateCidrs opens a part of the other plugin's range, unless the installation is older", () => {
+    const openWith = (behavior: string) => {
+      const { world } = base.apply(
+        secondaryConfig(`compatibility: {allowedPodRanges: ${behavior}}`),
+        'Vpc red {allowedPrivateCidrs: [10.244.0.0/16, 10.244.9.0/24, "fd44:0:0:9::/64"]}',
+      ).now;
+      return ['10.244.9.1', '10.244.8.1', 'fd44:0:0:9::1', 'fd44::1'].filter((each) => !whyClosed(world, 'red', each));
+    };
+    assert.deepEqual(openWith('New'), ['10.244.9.1', 'fd44:0:0:9::1']);
+    assert.deepEqual(openWith('Old'), []);
   });
 
   it("a claim gets no range of the other plugin, and no Vpc reaches that plugin's pods through a node", () => {

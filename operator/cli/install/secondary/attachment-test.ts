@@ -22,7 +22,7 @@ import type { NodeObject } from '../../cluster/cluster-facts.ts';
 import { nodeNames } from '../../cluster/node-states.ts';
 import { addressesIn, interfacesOf } from '../../cluster/pod-interfaces.ts';
 import type { PodState } from '../../cluster/pod-trouble.ts';
-import { attachTemporarily } from '../../cluster/temporary-interface.ts';
+import { attachTemporarily, awaitMarkedNodes } from '../../cluster/temporary-interface.ts';
 import { podObject, programImage, reached, type TemporaryPod, temporaryLabel } from '../../cluster/temporary-pods.ts';
 import { type Patience, waitUntil } from '../../cluster/waiting.ts';
 import { embedded } from '../../embedded.ts';
@@ -55,7 +55,11 @@ export async function testAttachedPods(
   try {
     // What a run that was killed has left.
     await removeAll(api);
-    if (capable.length > 0) await createNetwork(api, name, config, patience);
+    if (capable.length > 0) {
+      await createNetwork(api, name, config, patience);
+      const names = nodes.map(({ metadata }) => metadata.name);
+      await awaitMarkedNodes(api, namespace, names, patience.signal);
+    }
     const serving = { ...common, args: capable.length > 0 ? ['serve-on', testInterface] : ['serve'] };
     const pods = await startServers(api, { ...serving, name }, nodes, settings, patience);
     if (capable.length === 0)
@@ -93,12 +97,7 @@ export async function testAttachedPods(
   }
 }
 
-const MAX_ROUNDS = 3;
-
-/**
- * Starts a server on each node. The first attachment of a namespace applies on a node only when the agent has seen it, which no object shows.
- * A server that has started before that exits, and the servers are created again.
- */
+/** Starts a server on each node. A server that lacks its interface exits. */
 async function startServers(
   api: Api,
   server: Omit<TemporaryPod, 'node'>,
@@ -108,21 +107,15 @@ async function startServers(
 ): Promise<readonly Manifest[]> {
   const readyAt = { path: '/', port: ports.http };
   const isThere = (pod: PodState): boolean => reached.ready(pod) || reached.succeeded(pod);
-  for (let round = 1; ; round++) {
-    const pods = nodes.map(({ metadata }, index) =>
-      podObject({ ...server, name: `${server.name}-${round}-${index}`, node: metadata.name, readyAt }),
-    );
-    const bare = (await startPods(api, { what: 'a test pod', pods, isThere }, settings, patience)).find(
-      reached.succeeded,
-    );
-    if (bare === undefined) return pods;
-    const problem = `a test pod on node ${bare.spec.nodeName} started without ${testInterface}`;
-    if (round === MAX_ROUNDS)
-      throw new UsageError(
-        `Subnetes is installed, but ${problem}: give the folder that the container runtime reads with --cni-conf-dir`,
-      );
-    progress('warning', `${problem}; trying again, because its agent may not have seen the NetworkAttachment yet`);
-  }
+  const pods = nodes.map(({ metadata }, index) =>
+    podObject({ ...server, name: `${server.name}-${index}`, node: metadata.name, readyAt }),
+  );
+  const states = await startPods(api, { what: 'a test pod', pods, isThere }, settings, patience);
+  const bare = states.find(reached.succeeded);
+  if (bare === undefined) return pods;
+  throw new UsageError(
+    `Subnetes is installed, but a test pod on node ${bare.spec.nodeName} started without ${testInterface}: give the folder that the container runtime reads with --cni-conf-dir`,
+  );
 }
 
 function nodesWithDropIn(api: Api, nodes: readonly NodeObject[], patience: Patience): Promise<readonly NodeObject[]> {

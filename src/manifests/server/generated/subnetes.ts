@@ -1483,6 +1483,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           },
         },
       },
+      dropIn: { type: 'string', enum: ['Enabled', 'Disabled'] },
       encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
       encryption: { type: 'string', enum: ['Enabled', 'Disabled'] },
       hybridOverlay: {

@@ -1,14 +1,19 @@
 // The plugin's executable beside another plugin, and the files that make a runtime call it. A scripted agent answers.
+
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { appendFile, copyFile, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { appendFile, copyFile, lstat, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { DropIns } from '../../../../operator/agent/beside/drop-ins.ts';
+import { deadlineFileOf, graceMs, setDeadline } from '../../../../operator/agent/beside/expiry.ts';
+import { hostInterfaceName } from '../../../../operator/agent/host/host-interface-name.ts';
 import { installBeside } from '../../../../operator/agent/pods/plugin.ts';
+import type { Sandbox } from '../../../../operator/agent/pods/sandbox.ts';
+import { SandboxCopies } from '../../../../operator/agent/pods/sandbox-copies.ts';
 import { silentLog } from '../../../../src/log.ts';
 import type { AgentInputs } from '../../../../src/node/facts.ts';
 import { buildPlugin } from '../../../../tools/cni-plugin.ts';
@@ -61,6 +66,12 @@ describe('the CNI plugin beside another one', function () {
     await dropIns.start();
   }
 
+  async function mark(...namespaces: readonly string[]): Promise<void> {
+    dropIns.want(namespaces);
+    await eventually('the marks are reported', 10, async () => facts?.marked.join() === namespaces.join());
+    assert.equal(facts?.problem, undefined);
+  }
+
   before(async () => {
     built = await mkdtemp(join(tmpdir(), 'subnetes-cni-'));
     await buildPlugin(join(built, 'cni'));
@@ -89,7 +100,10 @@ describe('the CNI plugin beside another one', function () {
     ).listen(at('cni.sock'));
     await restart();
     dropIns.want(['shop']);
-    assert.deepEqual(await eventually('the files are written', 10, async () => facts), { problem: undefined });
+    assert.deepEqual(await eventually('the files are written', 10, async () => facts), {
+      problem: undefined,
+      marked: ['shop'],
+    });
     config = { ...JSON.parse(await readFile(at(dropIn), 'utf8')), cniVersion: '0.3.0', prevResult };
   });
 
@@ -194,16 +208,79 @@ describe('the CNI plugin beside another one', function () {
   it('keeps its drop-in while containerd does not answer, but gets no first one', async () => {
     const report = async () => {
       await restart();
-      dropIns.want([]);
+      dropIns.want(['shop']);
       return (await eventually('a report', 20, async () => facts)).problem?.cause;
     };
     await mkdir(at('run/containerd'), { recursive: true });
     await writeFile(at('run/containerd/containerd.sock'), '');
     assert.equal(await report(), undefined);
     await dropIns.stop();
-    await rm(at(dropIn));
+    await rm(at('conf/cbr0'));
     assert.match(String(await report()), /containerd does not say/);
     assert.ok(!existsSync(at(dropIn)));
+  });
+
+  it('has a drop-in only while a namespace is marked', async () => {
+    await mark();
+    assert.deepEqual((await readdir(at('conf'), { recursive: true })).sort(), ['10.conflist', 'subnetes.d']);
+    assert.ok(!existsSync(at('bin/subnetes.d')));
+    await mark('team');
+    assert.ok(existsSync(at(dropIn)));
+  });
+
+  it("loses its drop-in with the folder of executables, also an earlier release's", async () => {
+    await dropIns.stop();
+    const text = await readFile(at(dropIn));
+    await rm(at('conf/cbr0'));
+    await mkdir(at('conf/cbr0'));
+    await writeFile(at(dropIn), text);
+    await restart();
+    await mark('shop');
+    await dropIns.stop();
+    await run('sh', ['-c', 'rm -r "$0"/subnetes*', at('bin')]);
+    await assert.rejects(readdir(at('conf/cbr0')), /ENOENT/);
+    await restart();
+    await mark('shop');
+    assert.deepEqual(await readFile(at(dropIn)), text);
+  });
+
+  it("shares a plain folder with another program's drop-in, and leaves that file", async () => {
+    await writeFile(at('conf/cbr0/50-vendor.conf'), '{"type": "vendor"}');
+    await mark('team');
+    assert.ok((await lstat(at('conf/cbr0'))).isDirectory() && existsSync(at(dropIn)));
+    await mark();
+    assert.deepEqual(await readdir(at('conf/cbr0')), ['50-vendor.conf']);
+  });
+
+  it('leaves the list after its deadline, unless an agent listens or the node has just booted', async () => {
+    const socket = at('cni.sock');
+    const assertRenewed = async () =>
+      assert.ok(Math.abs((await stat(deadlineFileOf(socket))).mtimeMs - Date.now() - graceMs.usual) < 60_000);
+    await dropIns.stop();
+    await assertRenewed();
+    await setDeadline(socket, -1000);
+    await call('ADD', 'shop');
+    assert.deepEqual(requests, ['ADD']);
+    agent.close();
+    await rm(deadlineFileOf(socket));
+    assert.equal((await call('ADD', 'shop')).exitStatus, 1);
+    await assertRenewed();
+    await setDeadline(socket, -1000);
+    assert.deepEqual(await call('ADD', 'shop'), passed);
+    assert.deepEqual((await readdir(at('conf'), { recursive: true })).sort(), ['10.conflist', 'subnetes.d']);
+    await restart();
+    await mark('shop');
+    assert.equal((await call('ADD', 'shop')).exitStatus, 1);
+  });
+
+  it('leaves a note when Multus unplugs a connected interface', async () => {
+    agent.close();
+    const hostInterface = hostInterfaceName({ containerId: 'c1', ifname: 'net1' });
+    await new SandboxCopies(at('sandboxes')).write({ hostInterface } as Sandbox);
+    const definition = { type: 'subnetes', socket: at('cni.sock'), attachment: 'lan' };
+    for (const ifname of ['net1', 'net2'])
+      assert.deepEqual(await call('DEL', 'shop', definition, { CNI_CONTAINERID: 'c1', CNI_IFNAME: ifname }), silent);
+    assert.deepEqual(await readdir(at('unplugged')), [hostInterface]);
   });
 
   it('is not removed by an uninstallation that looks into another configuration folder', async () => {
@@ -221,10 +298,13 @@ describe('the CNI plugin beside another one', function () {
     await fill();
     await restart(join(built, 'next'));
     dropIns.want(['shop', 'team']);
-    assert.deepEqual(await eventually('a report', 10, async () => facts), { problem: undefined });
+    assert.deepEqual(await eventually('a report', 10, async () => facts), {
+      problem: undefined,
+      marked: ['shop', 'team'],
+    });
     await dropIns.stop();
     assert.deepEqual(await call('ADD', 'other'), passed);
-    assert.deepEqual((await readdir(at('bin'))).sort(), ['.subnetes-secondary', 'flannel', 'subnetes']);
+    assert.deepEqual((await readdir(at('bin'))).sort(), ['.subnetes-secondary', 'flannel', 'subnetes', 'subnetes.d']);
     await rm(at('bin/subnetes'));
     await fill();
     await restart();

@@ -1,0 +1,19 @@
+/**
+ * The format of a NodeNetwork's `status.markedNamespaces`. Every node repeats the list, so it has hashes: 1,000 namespaces take 7 kB.
+ * Agents and controllers of different releases meet, so the hash never changes.
+ */
+import { createHash } from 'node:crypto';
+
+/** The entry of a namespace. */
+export const markOf = (namespace: string): string =>
+  createHash('sha256').update(namespace).digest('base64url').slice(0, 6);
+
+/** The value of the field. */
+export const formatMarks = (namespaces: readonly string[]): string => namespaces.map(markOf).join(' ');
+
+/** The entries in a value of the field. */
+export const parseMarks = (text: string): readonly string[] => text.match(/\S+/g) ?? [];
+
+/** Whether a node's report lacks an entry. An agent before 0.4.8 has no such field, and is not waited for. */
+export const lacksMark = (report: { readonly markedNamespaces?: string } | undefined, mark: string): boolean =>
+  report?.markedNamespaces?.includes(mark) === false;
