@@ -47,5 +47,5 @@ export function placementAdvice(world: World<Inputs>): string {
     .filter(({ operator }) => operator === 'In' || operator === 'Exists')
     .map(({ key, values }) => (values?.length ? `${key}=${values[0]}` : key));
   const nodes = labels.length > 0 ? `with the labels ${labels.join(',')}` : 'that run Subnetes';
-  return `Create the pod again with a nodeSelector or an affinity for the nodes ${nodes}.`;
+  return `Create such a pod again with a nodeSelector or an affinity for the nodes ${nodes}.`;
 }

@@ -4,6 +4,7 @@ import { defaultName, type Verdict } from '../../api/index.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { isForeign, placementAdvice } from '../../model/own-nodes.ts';
 import { hasFeature } from '../../model/role.ts';
 import { refusalOf } from '../../model/role-refusals.ts';
 import { type Finding, verdict } from '../../model/verdict.ts';
@@ -118,6 +119,15 @@ function ready(
       message: `ips.subnetes.io ${waiting}: ${finding?.message ?? 'It is refused.'}`,
     };
   }
+  const unserved = pending.filter((name) =>
+    world.derive(isForeign, world.get('Pod', `${meta.namespace}/${name}`)!.node),
+  );
+  if (unserved.length > 0)
+    return {
+      status: 'True',
+      reason: 'PodsPending',
+      message: `Running without ${networkInterface}, because Subnetes does not run on their nodes: ${some(unserved)}. ${placementAdvice(world)}`,
+    };
   if (pending.length > 0)
     return {
       status: 'True',

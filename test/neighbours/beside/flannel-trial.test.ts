@@ -7,5 +7,9 @@ import { describeTrialBeside } from './trial.ts';
 describeTrialBeside(
   'Flannel',
   () => bareNodes(3),
-  (cluster) => installFlannel(cluster, underlayDevice),
+  async (cluster) => {
+    await installFlannel(cluster, underlayDevice);
+    // This condition is the last thing that flanneld changes at its start.
+    await cluster.kubectl('wait', '--for=condition=NetworkUnavailable=false', '--timeout=60s', 'node', '--all');
+  },
 );

@@ -92,6 +92,9 @@ export function describeTrialBeside(
           await cluster.kubectl('get', 'events', '-n', 'depot', '--field-selector=reason=InterfaceMissing'),
         ),
       );
+      await eventually('the NetworkAttachment names the pod', 30, async () =>
+        /not run on their nodes: astray/.test(await cluster.kubectl('get', 'vatt/lan', '-n', 'depot', '-o', 'json')),
+      );
     });
 
     it('a drained node that loses the label starts pods without waiting for an agent', async () => {
@@ -99,7 +102,9 @@ export function describeTrialBeside(
       await cluster.kubectl('label', 'node/n2', `${label}-`);
       await cluster.kubectl('uncordon', 'n2');
       await eventually('the agent has ended', 60, async () => (await podsOn('n2')).trim() === '');
-      const files = await cluster.bed.node('n2').machine!.exec('find', ['/etc/cni/net.d', '-name', '*subnetes.conf']);
+      const files = await cluster.bed
+        .node('n2')
+        .machine!.exec('find', ['-L', '/etc/cni/net.d', '-name', '*subnetes.conf']);
       assert.equal(files.stdout, '');
       assert.equal(await getsInterface('after-leaving', 'n2'), false);
       const { stdout } = await runSubnetes(cluster.bed.kube.kubeconfig, ['status']);
