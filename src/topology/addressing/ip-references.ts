@@ -101,10 +101,9 @@ export function byRecreation(
   field: 'subnet' | 'addresses' | 'mac',
 ): Finding | undefined {
   if (!finding || ip.made) return finding;
-  // A command stays at the end of the message, so that users can copy it.
-  const [text = '', command] = finding.message.split(': kubectl ');
   const advice = `To change spec.${field}, recreate this IP.`;
-  return { ...finding, message: command ? `${text}. ${advice} See kubectl ${command}` : `${text} ${advice}` };
+  // The message about a full Subnet ends with a command, and not with a full stop.
+  return { ...finding, message: `${finding.message} ${finding.reason === 'SubnetExhausted' ? `(${advice})` : advice}` };
 }
 
 /** Why no additional interface of a namespace's pods can be in a Subnet. */
