@@ -146,7 +146,7 @@ describe('the npm package', function () {
       );
       await writeFile(join(cwd, 'all.test.ts'), `${imports}test('all modules', () => {${topology}});`);
       await npm('run', 'compile');
-      assert.match((await npm('test', '--', '-u', '--runInBand')).stdout, /true false/);
+      assert.match((await npm('test', '--', '-u', '--runInBand')).stderr, /true false/);
       assert.match(await readFile(join(cwd, '__snapshots__/main.test.ts.snap'), 'utf8'), /"kind": "Subnet"/);
     } finally {
       await rm(cwd, { recursive: true });
