@@ -1,4 +1,5 @@
 // The state of a cluster and its nodes as lines, so that a test can say what an installation has added or removed.
+import { DebianPrograms } from '../../../tools/debian-programs.ts';
 import type { BedNode } from '../../support/bed/bed-node.ts';
 import type { Cluster } from '../../support/bed/cluster.ts';
 
@@ -9,7 +10,9 @@ const commands = {
   route: 'ip route show table all',
   rule: 'ip rule; ip -6 rule',
   nft: 'nft list tables; nft -s list table ip flannel-ipv4 2>/dev/null || true',
-  iptables: '{ iptables-nft-save; ip6tables-nft-save; } | grep ^-A',
+  // The machine need not have iptables. The arguments are the unpacked packages and their libraries.
+  iptables:
+    'for each in ip ip6; do XTABLES_LIBDIR="$1/$2/xtables" LD_LIBRARY_PATH="$1/$2" "$1/usr/sbin/xtables-nft-multi" "$each"tables-nft-save; done | grep ^-A',
   sysctl:
     'cd /proc/sys/net; grep -sr . ipv[46]/conf/all ipv[46]/conf/default ipv[46]/conf/eth0 netfilter | grep -v _count:',
 };
@@ -21,9 +24,10 @@ const ofPods = /\bveth|KUBE-(POD-FW|NWPLCY)-\w{16}/;
 const contested = / has no endpoints/;
 
 async function nodeState({ name, machine }: BedNode): Promise<readonly string[]> {
+  const { tree, libraryFolder } = await DebianPrograms.of('agent');
   const lines: string[] = [];
   for (const [what, command] of Object.entries(commands)) {
-    const { stdout } = await machine!.exec('sh', ['-c', command]);
+    const { stdout } = await machine!.exec('sh', ['-c', command, 'sh', tree, libraryFolder]);
     lines.push(...(stdout.match(/.+/g) ?? []).map((line) => `${name} ${what} ${line.trim()}`));
   }
   return lines.filter((line) => !ofPods.test(line) && !contested.test(line));
