@@ -73,7 +73,7 @@ export function clusterUsage({ objects, hidden }: Readable): readonly Usage[] {
         resource: labels.limit.replaceAll('_', ' '),
         ...amounts,
       })),
-  ].map(({ free, ...usage }) => ({ tenant: '', ...usage, used: usage.size - free }));
+  ].map(({ free: _free, ...usage }) => ({ tenant: '', ...usage }));
 }
 
 const tenantOfSubnet = (objects: Readable['objects'], name: string): string =>

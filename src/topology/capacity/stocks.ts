@@ -13,7 +13,15 @@ export interface Stock<Label extends string> {
   readonly labels: Readonly<Record<Label, string>>;
   readonly size: number;
   readonly free: number;
+  /** It stays exact where the other two are rounded, as in an IPv6 Subnet. */
+  readonly used: number;
 }
+
+const amounts = (size: bigint, free: bigint): Omit<Stock<never>, 'labels'> => ({
+  size: Number(size),
+  free: Number(free),
+  used: Number(size - free),
+});
 
 /** A family without addresses, as in a Subnet that its pools cover, can't run out. */
 function byFamily<Label extends string>(
@@ -21,8 +29,8 @@ function byFamily<Label extends string>(
   usage: UsageFacts,
 ): readonly Stock<Label | 'family'>[] {
   return bothFamilies.flatMap((family) => {
-    const { total = '0', available } = usage[family] ?? {};
-    return total === '0' ? [] : { labels: { ...labels, family }, size: Number(total), free: Number(available) };
+    const { total = '0', available = '0' } = usage[family] ?? {};
+    return total === '0' ? [] : { labels: { ...labels, family }, ...amounts(BigInt(total), BigInt(available)) };
   });
 }
 
@@ -57,8 +65,8 @@ export const classSupplies = (world: World<Inputs>): readonly Stock<'class' | 'f
     const { spec } = world.get('VpcClass', name)!;
     const lengths = new Map(spec.ranges.map(({ cidr, prefixLength }) => [parseCidr(cidr)!.family, prefixLength]));
     return [...lengths].map(([family, length]) => {
-      const count = (blocks: readonly Cidr[]): number =>
-        blocks.reduce((sum, { prefix }) => sum + Math.floor(2 ** (length - prefix)), 0);
+      const count = (blocks: readonly Cidr[]): bigint =>
+        blocks.reduce((sum, { prefix }) => sum + (1n << BigInt(length - prefix)), 0n);
       const supplies = outermost(supplyOf(spec)).filter((supply) => supply.family === family);
       const free = supplies.flatMap((supply) =>
         world
@@ -66,7 +74,7 @@ export const classSupplies = (world: World<Inputs>): readonly Stock<'class' | 'f
           .filter((block) => overlaps(block, supply))
           .map((block) => (block.prefix > supply.prefix ? block : supply)),
       );
-      return { labels: { class: name, family }, size: count(supplies), free: count(free) };
+      return { labels: { class: name, family }, ...amounts(count(supplies), count(free)) };
     });
   });
 
@@ -80,6 +88,6 @@ export function hardLimits(world: World<Inputs>): readonly Stock<'limit'>[] {
   ].flatMap(({ name, use }) => {
     if (!use) return [];
     const [used, size] = use;
-    return { labels: { limit: name }, size, free: Math.max(0, size - used) };
+    return { labels: { limit: name }, size, used: Math.min(used, size), free: Math.max(0, size - used) };
   });
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { type NodeScrapes, samplesIn } from '../../../../operator/cli/top/samples.ts';
 import { trafficTable, usageTable } from '../../../../operator/cli/top/tables.ts';
 import { vpcTraffic } from '../../../../operator/cli/top/traffic.ts';
-import { nodeUsage } from '../../../../operator/cli/top/usage.ts';
+import { clusterUsage, nodeUsage } from '../../../../operator/cli/top/usage.ts';
 
 const up = 'subnetes_metering_up 1';
 const sent = (vpc: string, path: string, bytes: number): string =>
@@ -29,6 +29,18 @@ describe('subnetes top', () => {
       'a    -       0 bit/s  4 Mbit/s  0          peering 75%, nodes 25%',
       'and 1 more; --limit 2 shows all',
     ]);
+  });
+
+  it('counts the few used addresses of an IPv6 Subnet', () => {
+    const subnet = {
+      apiVersion: 'subnetes.io/v1alpha1',
+      kind: 'Subnet',
+      metadata: { name: 'web' },
+      spec: { type: 'Overlay', vpc: 'red', cidrs: ['fd01::/64'], isolation: { mode: 'Open' } },
+      status: { ipv6: { total: String(2n ** 64n), used: '2', available: String(2n ** 64n - 2n) } },
+    };
+    const usage = clusterUsage({ objects: [subnet], hidden: new Set() } as never);
+    assert.equal(usage.find(({ object }) => object === 'Subnet web')?.used, 2);
   });
 
   it('counts a fallen counter from 0, and leaves out an agent that was not counting', () => {
