@@ -11,6 +11,13 @@ import { type Host, missing } from './host.ts';
 import type { Json } from './json.ts';
 import type { Process, Time } from './time.ts';
 
+/** A connection to a program that is not simulated. A real socket would fail in real time, which the simulation does not wait for. */
+function refused(time: Time, path: string): Duplex {
+  const [socket] = socketPair();
+  time.after(0.1, () => socket.destroy(missing(path)));
+  return Object.assign(socket, { setTimeout: () => socket });
+}
+
 /** One connection to a unix socket of a host: both ends in this process. */
 function socketPair(): readonly [Duplex, Duplex] {
   const ends: Duplex[] = [0, 1].map(
@@ -158,6 +165,7 @@ export function hostModules(
       (host, path) =>
         path === '/proc/sys/net/ipv6' || host.files.has(path) || host.namespaces.has(path) || host.listeners.has(path),
     ),
+    via(net, 'connect', (_host, to) => refused(time, to.path ?? to)),
     via(net, 'createServer', (host, accept) => listening(host, accept)),
     via(http, 'createServer', (host) => listening(host)),
     via(dns, 'lookup', async () => [{ address: '192.0.2.1', family: 4 }]),

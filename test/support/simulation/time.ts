@@ -299,7 +299,7 @@ export class Time {
     ];
     syncBuiltinESMExports();
     return () => {
-      for (const each of undo) each();
+      for (const each of undo.toReversed()) each();
       syncBuiltinESMExports();
     };
   }
