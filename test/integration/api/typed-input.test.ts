@@ -471,6 +471,13 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       },
       database: { northbound: ['ssl:10.0.0.1:6641'], southbound: ['ssl:10.0.0.1:6642'], tlsSecret: 'ovn' },
     },
+    {
+      role: 'Secondary',
+      podCidrs: ['10.244.0.0/16'],
+      serviceCidrs: ['10.96.0.0/16'],
+      nodeSelector: selector,
+      dropIn: 'Disabled',
+    },
   ],
 };
 
