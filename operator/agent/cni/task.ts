@@ -192,15 +192,16 @@ async function prepare(core: Core, sandbox: Sandbox): Promise<void> {
   // Once for all interfaces of a pod: the CNI plugin does not wait for longer.
   if (sandbox.ifname === mainInterface)
     await Promise.all([kernel.routers.ready(vpcOfPod(store.world, sandbox.pod)), awaitSharedServices(core, sandbox)]);
-  else if (!hasFeature(store.world, 'mainInterface')) {
-    const subnet = store.world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '';
-    await kernel.routers.ready(store.world.get('Subnet', subnet)?.spec.vpc ?? '', ADD_LIMIT_MS / 4);
-  }
+  else if (!hasFeature(store.world, 'mainInterface'))
+    await kernel.routers.ready(vpcOfInterface(store.world, sandbox) ?? '', ADD_LIMIT_MS / 4);
 }
+
+const vpcOfInterface = (world: Core['store']['world'], sandbox: Sandbox): string | undefined =>
+  world.get('Subnet', world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '')?.spec.vpc;
 
 /** A node always has the flows of the Vpcs that are attached to it. */
 async function awaitFlowsOfPrivateVpc({ store: { world }, log }: Core, sandbox: Sandbox): Promise<void> {
-  const vpc = world.get('Subnet', world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '')?.spec.vpc;
+  const vpc = vpcOfInterface(world, sandbox);
   const number = world.get('SwitchPort', sandbox.hostInterface)?.number;
   if (vpc === undefined || number === undefined || world.derive(isAttachedToNodes, vpc)) return;
   if (sandbox.addresses.length > 0 && !(await awaitLogicalFlows(number, sandbox.mac, ADD_LIMIT_MS / 4)))

@@ -117,7 +117,7 @@ export class AddressChecks {
         );
     const asker = { netns: addressChecksNetns, device };
     // What the kernel remembers proves nothing.
-    await askFor(asker, [...new Set([...addresses, ...gateways])], true);
+    await askFor(asker, [...new Set([...addresses, ...gateways])]);
     const begin = performance.now();
     for (;;) {
       await pause(leastMs / 4);

@@ -22,10 +22,10 @@ async function runBatch(asker: Asker, commands: readonly (readonly string[])[]):
   await (await placeOf(asker)).run('ip', ['-batch', '-'], { input: batchText(commands) });
 }
 
-/** Has the kernel ask for addresses. @param forgets whether it forgets all earlier answers first */
-export const askFor = (asker: Asker, addresses: readonly string[], forgets = false): Promise<void> =>
+/** Has the kernel forget all earlier answers on an interface, and ask for addresses. */
+export const askFor = (asker: Asker, addresses: readonly string[]): Promise<void> =>
   runBatch(asker, [
-    ...(forgets ? [['neigh', 'flush', 'dev', asker.device]] : []),
+    ['neigh', 'flush', 'dev', asker.device],
     ...addresses.map((each) => [...unresolved(asker, each), 'use']),
   ]);
 
@@ -34,7 +34,7 @@ export async function solicit(asker: Asker, addresses: readonly string[]): Promi
   const readSilent = () => answersOn(asker).then((answers) => addresses.filter((each) => !answers.has(each)));
   const silent = await readSilent();
   if (silent.length === 0) return silent;
-  // The kernel repeats an open question only after a second. Resetting the entry ends that question, and keeps the packets that wait for it.
+  // The kernel repeats an unanswered solicitation only after a second. Resetting the entry allows a new one, and keeps the queued packets.
   await runBatch(
     asker,
     silent.flatMap((each) => [unresolved(asker, each), [...unresolved(asker, each), 'use']]),
