@@ -14993,7 +14993,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: controller
-          image: subnetes:0.4.8
+          image: subnetes:0.5.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -15094,7 +15094,7 @@ spec:
         - operator: Exists
       containers:
         - name: agent
-          image: subnetes:0.4.8
+          image: subnetes:0.5.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -15235,7 +15235,7 @@ spec:
           type: spc_t
       containers:
         - name: bgp
-          image: subnetes-bgp:0.4.8
+          image: subnetes-bgp:0.5.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - /usr/lib/subnetes/speaker.sh
