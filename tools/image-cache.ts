@@ -3,7 +3,7 @@
 
 import { createHash } from 'node:crypto';
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, utimes } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { cachePath } from './cached-folder.ts';
 import { type Architecture, ownArchitecture } from './debian-programs.ts';
 import { type ImageOptions, writeImageArchive } from './image-archive.ts';
@@ -16,7 +16,7 @@ export interface BuiltImage {
 
 /** What {@link cachedImage} makes. */
 export interface ImageRecipe {
-  /** `NAME:TAG`, without a registry. */
+  /** `NAME:TAG`, in a release with its registry. */
   readonly name: string;
   readonly architecture: Architecture;
   /** Files whose change makes another image: what goes in, and the code that puts it there. */
@@ -32,7 +32,7 @@ export interface ImageRecipe {
 /** Finds or makes an image. */
 export async function cachedImage(recipe: ImageRecipe): Promise<BuiltImage> {
   const { name, architecture, fill, log = () => {} } = recipe;
-  const stem = `${name.split(':', 1)[0]}-${architecture}`;
+  const stem = `${basename(name).split(':', 1)[0]}-${architecture}`;
   const cache = cachePath('built-images', stem);
   const archive = join(cache, `${await keyOf(recipe)}.tar`);
   const now = new Date();
@@ -49,7 +49,7 @@ export async function cachedImage(recipe: ImageRecipe): Promise<BuiltImage> {
     try {
       await fill(root);
       // A name without a registry means this one to every container runtime.
-      const names = [`docker.io/library/${name}`];
+      const names = [name.includes('/') ? name : `docker.io/library/${name}`];
       await writeImageArchive(archive, [{ names, root, architecture, ...recipe.options }]);
     } finally {
       await rm(root, { recursive: true, force: true });

@@ -1,8 +1,10 @@
 /** The parts of the Helm chart that compute the image, the tolerations and the resources of the bundled OVN. */
+
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
 import { faultsOf, ovnFaults } from '../../src/model/ovn-faults.ts';
 import { databaseLabel } from '../ovn/databases/plan.ts';
 import { resourcesPlaceholder } from './chart-resources.ts';
+import { inOwnRegistry } from './image-names.ts';
 import { systemTaintPrefixes } from './ovn-placement.ts';
 import { bundledReleases, defaultOvnVersion, newInstallationOvnVersion } from './ovn-versions.ts';
 import { defaultOvnImage, ovnPrograms } from './ovn-workloads.ts';
@@ -33,7 +35,7 @@ const installedVersion = `{{- $hadOvn := "" }}
  * Sets `$ovnImage`. Without `ovn.version`, the chart keeps the cluster's version, and gives a first installation the maintained one unless the
  * values name the image. Where Helm can't ask the cluster, the plain tag stays, because Argo CD renders every upgrade as a first installation.
  */
-const image = `{{- $ovnImage := .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+const image = `{{- $ovnImage := .Values.ovn.image | default (printf "${inOwnRegistry('subnetes-ovn')}:%s" .Chart.AppVersion) }}
 ${installedVersion}
 {{- $seesCluster := not (empty (lookup "v1" "Namespace" "" "kube-system")) }}
 {{- $ovnVersion := .Values.ovn.version }}

@@ -18,6 +18,7 @@ import { resourcesPlaceholder, rightResources, withResources } from './chart-res
 import { isSecondary, rightRole } from './chart-role.ts';
 import { helpers, rightNodes, withSecondaryPods } from './chart-secondary-pods.ts';
 import { configJob } from './config-job.ts';
+import { inOwnRegistry } from './image-names.ts';
 import { type Manifest, toYaml } from './manifest.ts';
 import { unadaptedObjects } from './objects.ts';
 import { type BundledOvnSettings, bundledDatabase, bundledOvn } from './ovn.ts';
@@ -362,7 +363,7 @@ function values(): string {
       { nodes: '' },
     ),
     section("The image of the Subnetes controller and agent. If tag is empty, the chart's version is used.", {
-      image: { repository: 'subnetes', tag: '', pullPolicy: '' },
+      image: { repository: inOwnRegistry('subnetes'), tag: '', pullPolicy: '' },
     }),
     section('The Secrets with which nodes pull the images of Subnetes and OVN, for example [{name: registry}].', {
       imagePullSecrets: [],
@@ -389,7 +390,7 @@ networkConfig:
     ),
     section(
       `Runs OVN and Open vSwitch as pods, for nodes that do not have them installed. To enable this, set databaseSelector, databaseNodes, or both.
-If image is empty, the chart uses the image subnetes-ovn with the chart's version.
+If image is empty, the chart uses the image ${inOwnRegistry('subnetes-ovn')} with the chart's version.
 datapath chooses where Open vSwitch forwards packets: Kernel, or Userspace if the kernel lacks the module openvswitch.
 With Userspace, a failure of Open vSwitch can take the whole node off the network (see "The userspace datapath" in the manual).
 Examples of the other values:

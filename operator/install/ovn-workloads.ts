@@ -1,14 +1,16 @@
 /** What the workloads of the bundled OVN share: names, folders, containers, roles, and the frames of a DaemonSet and of a Deployment. */
+
 import packageFile from '../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../src/api/group.ts';
 import { certificatesComponent, type IdentityName, type trustSecret } from '../ovn/identities.ts';
+import { inOwnRegistry } from './image-names.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 import { ovnVersionOf, withOvnVersion } from './ovn-versions.ts';
 import { componentLabel, containerBasics, inNodeNetwork, linuxNodes, onEveryNode, pullSecrets } from './programs.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 
 /** The image when the settings name none. */
-export const defaultOvnImage = `subnetes-ovn:${packageFile.version}`;
+export const defaultOvnImage = inOwnRegistry(`subnetes-ovn:${packageFile.version}`);
 
 /** The image that the pods of the bundled OVN run. */
 export const ovnImageName = ({ image = defaultOvnImage, version }: BundledOvnSettings): string =>

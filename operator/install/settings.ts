@@ -6,6 +6,7 @@ import { foreignLabel, type LabelSelector } from '../../src/api/index.ts';
 import type { NetworkConfigSpecProps } from '../../src/constructs/network-config.ts';
 import { type Role, type RoleFeature, roleHas, roleIn } from '../../src/model/role.ts';
 import { expressionsOf } from '../ovn/databases/selector.ts';
+import { inOwnRegistry } from './image-names.ts';
 import type { BundledOvnVersion } from './ovn-versions.ts';
 
 /** The names of the containers of `ovn-central`. */
@@ -178,7 +179,7 @@ export const leaseSettings = {
 export type LeaseSetting = keyof typeof leaseSettings;
 
 /** The image when the settings name none. */
-export const defaultImage = `subnetes:${packageFile.version}`;
+export const defaultImage = inOwnRegistry(`subnetes:${packageFile.version}`);
 
 /** An image that lies beside that of the programs, with the same tag. */
 export function imageBeside({ image = defaultImage }: InstallSettings, suffix: string): string {

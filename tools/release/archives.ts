@@ -1,22 +1,15 @@
 // The small files of a release: the chart, the plugin for krew with its manifest, and the notes.
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { parseDocument, stringify } from 'yaml';
+import { stringify } from 'yaml';
 import { run } from '../command.ts';
 import { neutralTar } from '../image-archive.ts';
 
-/** Packs the chart as "helm package" does, without its times. With a registry, the chart's values name the images there. */
-export function writeChart(file: string, version: string, registry?: string): Promise<void> {
+/** Packs the chart as "helm package" does, without its times. */
+export function writeChart(file: string, chart: string): Promise<void> {
   return packed(file, async (folder) => {
-    await cp(new URL('../../charts/subnetes', import.meta.url), join(folder, 'subnetes'), { recursive: true });
-    if (registry !== undefined) {
-      const path = join(folder, 'subnetes/values.yaml');
-      const values = parseDocument(await readFile(path, 'utf8'));
-      values.setIn(['image', 'repository'], `${registry}/subnetes`);
-      values.setIn(['ovn', 'image'], `${registry}/subnetes-ovn:${version}`);
-      await writeFile(path, values.toString({ lineWidth: 0 }));
-    }
+    await cp(chart, join(folder, 'subnetes'), { recursive: true });
     return ['subnetes'];
   });
 }

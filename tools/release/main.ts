@@ -32,7 +32,7 @@ const names = {
 };
 await run('npm', ['pack', '--silent', '--pack-destination', folder], { timeout: 300_000 });
 await writePlugin(path(names.plugin), path(names.npm));
-await writeChart(path(names.chart), version, process.env.REGISTRY || undefined);
+await writeChart(path(names.chart), 'charts/subnetes');
 const plugin = { file: names.plugin, sha256: await sha256Of(path(names.plugin)) };
 await writeFile(path('subnetes.yaml'), krewManifest(version, plugin, process.env.REPOSITORY || undefined));
 

@@ -17,6 +17,7 @@ mkdir "$work/sources"
 git -c tar.umask=022 archive HEAD | tar -x -C "$work/sources"
 cd "$work/sources"
 npm ci --loglevel=error
+[ -z "${REGISTRY:-}" ] || sh tools/release/set-registry.sh "$REGISTRY"
 node --import tsx tools/release/check-inputs.ts
 node --import tsx tools/build.ts
 node --import tsx tools/release/main.ts "$output"

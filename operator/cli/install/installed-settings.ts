@@ -4,6 +4,7 @@ import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
 import { configMaps, daemonSets, deployments } from '../../../src/kube/built-in.ts';
 import { dpdkProgram } from '../../../src/model/dpdk.ts';
+import { inOwnRegistry } from '../../install/image-names.ts';
 import { installationLabels, type Manifest } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
 import { dpdkDefaults, dpdkImageName } from '../../install/ovn-dpdk.ts';
@@ -22,8 +23,10 @@ export async function lastSettings(api: Pick<Api, 'find'>): Promise<InstallSetti
   const { image, ovn, bgp, dpdk } = settings;
   const upgraded = (name: string): string => {
     const end = `${version}${ovnVersionIn(name)}`;
-    if (version === '' || !name.endsWith(`:${end}`)) return name;
-    return `${name.slice(0, -end.length)}${packageFile.version}${ovnVersionIn(name)}`;
+    if (version === '' || version === packageFile.version || !name.endsWith(`:${end}`)) return name;
+    const retagged = `${name.slice(0, -end.length)}${packageFile.version}${ovnVersionIn(name)}`;
+    // The default names of a clone become those of this release, which its archives have too.
+    return /^subnetes(-ovn|-bgp|-dpdk)?:[^/]+$/.test(name) ? inOwnRegistry(retagged) : retagged;
   };
   return {
     ...settings,

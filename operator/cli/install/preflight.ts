@@ -157,7 +157,7 @@ function nodeFindings(nodes: readonly NodeObject[]): readonly Finding[] {
     findings.push(
       warning(
         'image',
-        `the nodes are ${[...architectures].sort().join(' and ')}: they need the images of "ARCH=all make image"`,
+        `the nodes are ${[...architectures].sort().join(' and ')}: they need the images of a release, or of "ARCH=all make image"`,
       ),
     );
   return findings;

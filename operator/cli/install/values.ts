@@ -14,6 +14,7 @@ import type { Shape } from '../../../src/generate/shape.ts';
 import { areLeaseTimes } from '../../../src/kube/election.ts';
 import { fieldOf, misfits } from '../../../src/manifests/server/shape.ts';
 import { hostPort } from '../../../src/net/text.ts';
+import { inOwnRegistry } from '../../install/image-names.ts';
 import { bundledDatabase } from '../../install/ovn.ts';
 import { programDefaults } from '../../install/programs.ts';
 import {
@@ -204,8 +205,8 @@ export async function settingsOfFile(path: string): Promise<InstallSettings> {
   if (wrong.length > 0) throw new UsageError(wrong.map((each) => `${path}: ${each.path} ${each.message}`).join('\n'));
   // Empty values are those that the chart's values.yaml leaves open.
   const { image, apiServer, ...rest } = present(content) as ValuesFile;
-  const { repository = 'subnetes', tag = packageFile.version, pullPolicy } = image ?? {};
-  const standard = repository === 'subnetes' && tag === packageFile.version;
+  const { repository = inOwnRegistry('subnetes'), tag = packageFile.version, pullPolicy } = image ?? {};
+  const standard = ['subnetes', inOwnRegistry('subnetes')].includes(repository) && tag === packageFile.version;
   refuseWrongSelector(rest.ovn?.databaseSelector, `${path}: ovn.databaseSelector`);
   refuseWrongSelector(rest.nodes, `${path}: nodes`, 'nodes');
   if (rest.networkConfig?.nodeSelector) throw new UsageError(`${path}: ${nodesAdvice.notInConfig}`);

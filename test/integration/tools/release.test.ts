@@ -1,9 +1,11 @@
 // The parts of "make release" that need no download. test/package has the plugin for krew.
+
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import { parse } from 'yaml';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { run } from '../../../tools/command.ts';
 import { controlFolder } from '../../../tools/debian-programs.ts';
@@ -34,21 +36,28 @@ describe('a release', function () {
     await writeFile(join(folder, path), text);
   };
 
-  it('has a chart that Helm takes, with the images of its registry, and without the time of its making', async () => {
+  it('has a chart that Helm takes, and a command, with the images of its registry, and without the time of its making', async () => {
     const [first, second] = [join(folder, 'first.tgz'), join(folder, 'second.tgz')];
-    for (const file of [first, second]) await writeChart(file, version, 'registry.example/team');
+    await run('cp', ['-r', 'package.json', 'tsconfig.json', 'crds', 'src', 'operator', folder]);
+    await symlink(resolve('node_modules'), join(folder, 'node_modules'));
+    const inCopy = { cwd: folder, env: { KUBECONFIG: '/dev/null' }, timeout: 120_000 };
+    const setRegistry = (registry: string) => run('sh', [resolve('tools/release/set-registry.sh'), registry], inCopy);
+    await assert.rejects(setRegistry('https://registry.example'), /is not HOST\/PATH/);
+    await setRegistry('registry.example/team/');
+    for (const file of [first, second]) await writeChart(file, join(folder, 'charts/subnetes'));
     assert.equal(await sha256Of(first), await sha256Of(second));
     const listing = await run('tar', ['--utc', '-tvzf', first]);
     for (const line of listing.stdout.trim().split('\n')) assert.match(line, / 1970-01-01 00:00 subnetes\//);
     const node = ['--set', 'ovn.databaseNodes[0].name=n1,ovn.databaseNodes[0].address=192.0.2.1'];
     const { stdout } = await run(await helmBinary(), ['template', first, '--namespace', 'subnetes-system', ...node]);
-    const images = new Set([...stdout.matchAll(/ image: "?([^"\s]+)/g)].map(([, image]) => image));
-    assert.deepEqual([...images].sort(), [
-      `registry.example/team/subnetes-bgp:${version}`,
-      `registry.example/team/subnetes-dpdk:${version}`,
-      `registry.example/team/subnetes-ovn:${version}`,
-      `registry.example/team/subnetes:${version}`,
-    ]);
+    const imagesIn = (text: string) => new Set([...text.matchAll(/ image: "?([^"\s]+)/g)].map(([, image]) => image));
+    const names = ['subnetes', 'subnetes-bgp', 'subnetes-dpdk', 'subnetes-ovn'];
+    const expected = new Set(names.map((name) => `registry.example/team/${name}:${version}`));
+    assert.deepEqual(imagesIn(stdout), expected);
+    const install = ['--import', 'tsx', 'operator/cli/main.ts', 'install', '--dry-run', '--ovn', 'bundled'];
+    assert.deepEqual(imagesIn((await run(process.execPath, install, inCopy)).stdout), expected);
+    // With a value here, a first installation would get the OVN without our patches.
+    assert.equal(parse(await readFile(join(folder, 'charts/subnetes/values.yaml'), 'utf8')).ovn.image, '');
   });
 
   it('has the notes of its version', async () => {

@@ -1,0 +1,9 @@
+/** The names that the images have unless an installation names others. */
+
+import packageFile from '../../package.json' with { type: 'json' };
+
+/** `HOST/PATH`, which `make release` writes into its copy of package.json. It is empty in a clone, whose images are in no registry. */
+const registry: string = packageFile.config.imageRegistry;
+
+/** Puts the release's registry before a name such as `subnetes-ovn`. */
+export const inOwnRegistry = (name: string): string => (registry === '' ? name : `${registry}/${name}`);
