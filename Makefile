@@ -70,7 +70,7 @@ test: node_modules/.package-lock.json ## check types and style, then run the gat
 	@$(TESTS) $(FILES)
 
 test-all: verify setup-all build ## run every test: the folders "extended", larger samples, every OVN version, endurance and the lifecycle
-	@NEW_SEEDS=1 $(TESTS) --full $(FILES)
+	@NEW_SEEDS=$${NEW_SEEDS-1} $(TESTS) --full $(FILES)
 	@$(if $(FILES),,$(MAKE) --no-print-directory --keep-going endurance test-lifecycle)
 
 test-unit: setup build ## run test/unit and test/integration; "npm test" runs test/unit alone, with nothing but Node.js

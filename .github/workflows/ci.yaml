@@ -34,6 +34,8 @@ jobs:
     timeout-minutes: 360
     env:
       TARGET: ${{ (github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'test-all' || 'test' }}
+      # Only the daily run draws new seeds, so that chance never decides about a release.
+      NEW_SEEDS: ${{ github.event_name == 'schedule' && '1' || '' }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -65,7 +67,7 @@ jobs:
       - name: Test
         run: |
           mkdir -p ~/.cache/subnetes
-          docker run --rm --init --privileged --cgroupns=host --shm-size 1g --env DATAPATH=kernel --env TARGET \
+          docker run --rm --init --privileged --cgroupns=host --shm-size 1g --env DATAPATH=kernel --env TARGET --env NEW_SEEDS="${NEW_SEEDS:-}" \
             --volume /tmp --volume /lib/modules:/lib/modules:ro --volume ~/.cache/subnetes:/root/.cache/subnetes \
             --volume "$(go env GOROOT):/usr/local/go:ro" --volume "$PWD:/src" --workdir /src node:24-bookworm \
             sh -c 'git config --global safe.directory /src && PATH=/usr/local/go/bin:$PATH CI=1 make "$TARGET"'
@@ -142,25 +144,29 @@ jobs:
     permissions:
       contents: write
       packages: write
+      # cosign signs with the identity of this workflow.
+      id-token: write
     steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: sigstore/cosign-installer@v4.0.0
       - uses: actions/download-artifact@v4
         with:
           name: release
+          path: dist/release
       - name: Check that the tag is the version
         run: |
-          sha256sum --check SHA256SUMS
-          test -f "subnetes-${GITHUB_REF_NAME#v}.tgz" || { echo "package.json has another version than $GITHUB_REF_NAME"; exit 1; }
-      - name: Publish images, chart and files
+          test -f "dist/release/subnetes-${GITHUB_REF_NAME#v}.tgz" || { echo "package.json has another version than $GITHUB_REF_NAME"; exit 1; }
+      - name: Sign and publish images, chart and files
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          version=${GITHUB_REF_NAME#v}
           registry=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}
-          skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          for image in subnetes subnetes-ovn subnetes-bgp subnetes-dpdk; do
-            skopeo copy --all "oci-archive:$image-image-$version.tar" "docker://$registry/$image:$version"
+          for login in 'skopeo login' 'helm registry login' 'cosign login'; do
+            $login "${registry%%/*}" --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           done
-          skopeo copy --all "oci-archive:subnetes-ovn-26.03-image-$version.tar" "docker://$registry/subnetes-ovn:$version-26.03"
-          helm push "subnetes-chart-$version.tgz" "oci://$registry/charts"
+          sh tools/release/push.sh dist/release "$registry" >dist/pushed
+          sh tools/release/sign.sh dist/release <dist/pushed
+          cd dist/release
           gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --notes-file notes.md ./*
