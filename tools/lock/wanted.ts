@@ -100,6 +100,7 @@ export const debianSets = {
     ],
     dependencies: 'all',
   },
+  'qemu-user': { suite: 'trixie', packages: ['qemu-user'] },
   bird: programs('trixie', ['bird2']),
   testpmd: programs('trixie', ['dpdk-dev', 'busybox-static', ...dpdkDrivers(['virtio', 'af-packet'])]),
   'cni-plugins': programs('bookworm', ['containernetworking-plugins', 'coreutils', 'dash', 'iptables']),
@@ -166,6 +167,7 @@ export const condaSets = {
   'kubernetes-oldest': [`kubernetes-server=1.${testedKubernetes.oldest}`],
   kubeadm: ['node', 'server', 'client'].map((part) => `kubernetes-${part}=${kubeadmRelease}`),
   helm: ['kubernetes-helm>=4,<5'],
+  cosign: ['cosign>=3,<4'],
   talos: ['talosctl>=1.12,<1.14'],
   // Debian's Prometheus lacks the service discovery for Kubernetes.
   'add-ons': ['traefik>=3,<4', 'prometheus'],
