@@ -82,6 +82,9 @@ test-e2e: setup build ## run the end-to-end tests of "make test"
 test-lifecycle: build ## follow a cluster of kind and kubeadm through its life, under traffic: install, join, drain, reset, power cut, upgrade, uninstall
 	@node_modules/.bin/mocha --bail 'test/lifecycle/*.test.ts'
 
+test-release: node_modules/.package-lock.json ## after "make release": start its programs for arm64 under QEMU, and push and sign it on loopback
+	@node_modules/.bin/mocha 'test/release/*.test.ts'
+
 test-neighbours: setup build ## run Subnetes with the real Helm, Argo CD, Flux and other add-ons; the first run compiles some of them; FILES=flux chooses files
 	@LANES=$${LANES:-2} $(TESTS) --neighbours $(FILES)
 
@@ -128,4 +131,4 @@ sweep: node_modules/.package-lock.json ## remove test beds that crashed runs or 
 clean: ## remove what make built in this folder (the cache outside stays)
 	@rm -rf dist
 
-.PHONY: help kind lock release endurance image setup setup-all build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle test-neighbours conformance walk demo demo-down bench sweep clean
+.PHONY: help kind lock release endurance image setup setup-all build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle test-release test-neighbours conformance walk demo demo-down bench sweep clean

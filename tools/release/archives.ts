@@ -71,3 +71,12 @@ export function releaseNotes(changelog: string, version: string): string {
   const notes = section.slice(version.length).trim();
   return `${notes.replaceAll('](#', '](CHANGELOG.md#').replaceAll(/\]\((?![a-z]+:)/g, `](${sources}/`)}\n`;
 }
+
+/** The first lines of the notes. They name the registry, which the manual can't know. */
+export function installationNote(version: string, registry: string): string {
+  const images =
+    registry === ''
+      ? 'The images are in no registry, so push or import their archives first.'
+      : `The images are in the registry \`${registry}\`, and the Helm chart is \`oci://${registry}/charts/subnetes\`.`;
+  return `To install this release, follow \`docs/install/install.md\` in \`subnetes-source-${version}.tar.gz\`. ${images}\n`;
+}

@@ -1,5 +1,5 @@
-// Writes all files of a release into the folder of its argument. release.sh runs it in a new copy of the sources.
-import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+// Writes all files of a release into the folder of its first argument. The second is the archive of the sources, in a copy of which release.sh runs it.
+import { copyFile, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import packageFile from '../../package.json' with { type: 'json' };
 import { dist } from '../bundles.ts';
@@ -11,18 +11,20 @@ import { debianInputs } from '../lock/debian.ts';
 import { readLock } from '../lock/lock-file.ts';
 import { imageNodeVersion } from '../node-binary.ts';
 import { releasedImages, useCompiledOvn } from '../released-images.ts';
-import { krewManifest, releaseNotes, writeChart, writePlugin } from './archives.ts';
+import { installationNote, krewManifest, releaseNotes, writeChart, writePlugin } from './archives.ts';
 import { type Artifact, billOfMaterials, imageComponents, npmComponents } from './sbom.ts';
 import { sourcesOf, writeSources } from './sources.ts';
 
 const { version } = packageFile;
-const [folder = 'dist/release'] = process.argv.slice(2);
+const [folder = 'dist/release', source = ''] = process.argv.slice(2);
 const path = (name: string): string => join(folder, name);
 const goVersion = (await run('go', ['env', 'GOVERSION'])).stdout.trim().replace(/^go/, '');
 
 await rm(folder, { recursive: true, force: true });
 await mkdir(folder, { recursive: true });
-await writeFile(path('notes.md'), releaseNotes(await readFile('CHANGELOG.md', 'utf8'), version));
+await copyFile(source, path(`subnetes-source-${version}.tar.gz`));
+const changes = releaseNotes(await readFile('CHANGELOG.md', 'utf8'), version);
+await writeFile(path('notes.md'), `${installationNote(version, packageFile.config.imageRegistry)}\n${changes}`);
 
 const names = {
   npm: `subnetes-${version}.tgz`,

@@ -13,11 +13,11 @@ XDG_CACHE_HOME=$(realpath -m "${RELEASE_CACHE:-$work/cache}")
 REVISION=$(git rev-parse HEAD)
 export XDG_CACHE_HOME REVISION INPUTS=locked
 [ -z "${DEBIAN_FILES:-}" ] || DEBIAN_FILES=$(realpath "$DEBIAN_FILES")
-mkdir "$work/sources"
-git -c tar.umask=022 archive HEAD | tar -x -C "$work/sources"
-cd "$work/sources"
+git -c tar.umask=022 archive --prefix=subnetes/ --output="$work/source.tar.gz" HEAD
+tar -x -C "$work" -f "$work/source.tar.gz"
+cd "$work/subnetes"
 npm ci --loglevel=error
 [ -z "${REGISTRY:-}" ] || sh tools/release/set-registry.sh "$REGISTRY"
 node --import tsx tools/release/check-inputs.ts
 node --import tsx tools/build.ts
-node --import tsx tools/release/main.ts "$output"
+node --import tsx tools/release/main.ts "$output" "$work/source.tar.gz"

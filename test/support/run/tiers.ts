@@ -6,7 +6,7 @@ export const tiers = ['unit', 'integration', 'e2e', 'kubernetes', 'kernel', 'ser
 export type Tier = (typeof tiers)[number];
 
 /** Folders of test/ that have a make target of their own, which starts mocha directly. */
-export const standaloneTiers = ['endurance', 'lifecycle'] as const;
+export const standaloneTiers = ['endurance', 'lifecycle', 'release'] as const;
 
 /** The tier of a path in the repository, or `undefined` if the runner does not start that file. */
 export const tierOf = (path: string): Tier | undefined => tiers.find((tier) => path.startsWith(`test/${tier}/`));
