@@ -37,7 +37,7 @@ describe('the guide and the commands beside Flannel', function () {
   async function underTraffic(line: string): Promise<string> {
     let isRunning = true;
     const connect = async () => {
-      while (isRunning) await web.from('sh', ['-c', 'curl -s --noproxy "*" -m 5 10.72.0.10:8080; sleep 0.5']);
+      while (isRunning) await web.from('sh', ['-c', 'curl -s --noproxy "*" -m 5 172.28.0.10:8080; sleep 0.5']);
     };
     const command = subnetes(0, line).finally(() => {
       isRunning = false;
@@ -72,7 +72,7 @@ describe('the guide and the commands beside Flannel', function () {
       });
 
       it(`why shows the interface, and an unselected pod as healthy, for ${who}`, async () => {
-        assert.match(await subnetes(0, `why pod db ${flags}`), /net1.*10\.72\.0\.10.*SecurityGroup depot\/db/s);
+        assert.match(await subnetes(0, `why pod db ${flags}`), /net1.*172\.28\.0\.10.*SecurityGroup depot\/db/s);
         assert.match(await subnetes(0, `why pod plain ${flags}`), /is Ready.*No NetworkAttachment selects/s);
       });
 
@@ -96,15 +96,15 @@ describe('the guide and the commands beside Flannel', function () {
         const file = join(shell.cwd, 'db.pcap');
         const options = `-w ${file} --timeout=5s --image=${defaultImage} ${flags}`;
         assert.match(await underTraffic(`capture db tcp ${options}`), /recording depot\/db \(net1\)/);
-        assert.match((await run('tcpdump', ['-nr', file])).stdout, /> 10\.72\.0\.10\.8080: Flags \[S\]/);
+        assert.match((await run('tcpdump', ['-nr', file])).stdout, /> 172\.28\.0\.10\.8080: Flags \[S\]/);
         assert.doesNotMatch(await cluster.kubectl('get', 'pods,vatt,mirrorsessions', '-n', 'depot'), /capture/);
         assert.match(await subnetes(1, `capture plain ${options}`), /has no interface of Subnetes/);
       });
     }
 
     it('the other commands work, or refuse with the alternative', async () => {
-      assert.match(await subnetes(0, 'topology -o json'), /10\.72\.0\.10/);
-      assert.match(await subnetes(0, 'ipam depot/db'), /10\.72\.0\.10/);
+      assert.match(await subnetes(0, 'topology -o json'), /172\.28\.0\.10/);
+      assert.match(await subnetes(0, 'ipam depot/db'), /172\.28\.0\.10/);
       assert.match(await subnetes(0, 'northbound pod db -n depot'), /Logical_Switch_Port/);
       assert.match(await subnetes(0, 'decisions'), /depot\/db/);
       // This Service is dual-stack, and Flannel gives its pods only IPv4 addresses.
