@@ -65,7 +65,12 @@ const local: readonly Row[] = [
   [`TCP ${healthPorts.uninstall}`, nodes, 'loopback', 'health checks of the uninstaller'],
   ['TCP and UDP 9463', nodes, 'the pods on that node', 'DNS for [domain names in policies](../guides/domain-names.md)'],
   [`TCP ${keeperHealthPort}, ${certificatesHealthPort}`, databases, 'loopback', '`ovn-keeper`, `ovn-certificates`'],
-  [`UDP ${probePort}`, nodes, 'other nodes, through the tunnels', '[tunnel probes](../operate/node-health.md#tunnel-probes)'],
+  [
+    `UDP ${probePort}`,
+    nodes,
+    'other nodes, through the tunnels',
+    '[tunnel probes](../operate/node-health.md#tunnel-probes)',
+  ],
 ];
 
 export function portsPage(): readonly string[] {
