@@ -68,7 +68,7 @@ describe('the random walk', () => {
       return { steps, attempts };
     }
 
-    it('finds the two steps whose order causes a fault, in few attempts', async () => {
+    it('finds the two steps whose order causes a fault, and keeps their Namespace, in few attempts', async () => {
       const last = all.findLast((line) => line.startsWith('delete Pod'))!;
       const put = last.replace('delete', 'put');
       const { steps, attempts } = await shrunk((each) =>
@@ -76,7 +76,7 @@ describe('the random walk', () => {
       );
       assert.deepEqual(
         steps?.filter(isChange).map((line) => line.split(' ', 3).join(' ')),
-        [put, last],
+        [`put Namespace ${/ (\w+)\//.exec(put)![1]}`, put, last],
       );
       assert.ok(attempts < 40, `${attempts} attempts for ${all.length} lines`);
     });
