@@ -76,7 +76,7 @@ const sections: Readonly<Record<string, readonly Paragraph[]>> = {
       what: /^The memory .* Services$/,
       text: ({ ours, size }) =>
         `This benchmark runs ${size('own pods')} pods on a real node, and simulates ${size('chassis')} other nodes with ${size('OTHER_PODS')} pods in ${size('Subnets')} Subnets. ` +
-        'It adds up the resident memory of the Subnetes agent, ovn-controller and Open vSwitch on the real node. The [sizing guide](../operate/production.md#nodes) lists each of these processes.\n\n' +
+        'It adds up the resident memory of the Subnetes agent, ovn-controller and Open vSwitch on the real node. The [sizing guide](../operate/production.md#nodes) recommends memory requests.\n\n' +
         `When all pods were in the same Vpc and each Subnet had one Service, the node needed **${ours}**.`,
     },
     {
