@@ -104,10 +104,10 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
       )(flags),
     );
 
-  command('top', "show the Vpcs with the most traffic, and what fills up; exits with 1 if a node's traffic is missing")
+  command('top', "show the busiest Vpcs and the usage of capacity; exits with 1 if a node's counters are missing")
     .option('-n, --namespace <name>', 'show only the VpcClaims of this namespace (default: all that you may read)')
     .addOption(
-      new Option('--for <time>', 'how long to measure the traffic; 0 asks no node').argParser(seconds).default(5, '5s'),
+      new Option('--for <time>', 'how long to measure the traffic; 0 skips this').argParser(seconds).default(5, '5s'),
     )
     .option('--limit <rows>', 'rows of each table; -o json has all', rows, 10)
     .option(image[0], 'image with Node.js, for a cluster whose agents do not run as pods')

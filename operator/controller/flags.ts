@@ -34,7 +34,7 @@ export const controllerFlags = {
       value: 'SECONDS',
       default: '300',
       meaning:
-        "least time between two comparisons of ovn-northd's results with a full computation; 0 turns the check off",
+        "minimum time between checks that ovn-northd's incremental results equal a full recomputation; 0 turns the check off",
     },
     'health-address': {
       type: 'string',

@@ -9,7 +9,7 @@ const MAX_NAMESPACES = 20;
 export function namespaceRowMetrics(registry: Registry, assembly: () => Assembly): void {
   new Gauge({
     name: 'subnetes_namespace_rows',
-    help: `Rows in OVN_Northbound of a namespace's IPs, Services, NetworkPolicies and SecurityGroups, for the ${MAX_NAMESPACES} namespaces with the most`,
+    help: `Rows in OVN_Northbound of a namespace's IPs, Services, NetworkPolicies and SecurityGroups, for the ${MAX_NAMESPACES} namespaces with the most rows`,
     labelNames: ['tenant'],
     registers: [registry],
     collect() {

@@ -355,11 +355,11 @@ function values(): string {
     `${comment.replace(/^/gm, '# ')}\n${stringify(content, { lineWidth: 0, aliasDuplicateObjects: false })}`;
   return [
     section(
-      "With Primary, the default, Subnetes is the cluster's network plugin.\nWith Secondary, the present plugin keeps eth0 and Services, and Subnetes gives pods additional interfaces.\nSecondary needs the cluster's present ranges in networkConfig.podCidrs and networkConfig.serviceCidrs. You can't change the role later.",
+      "With Primary, the default, Subnetes is the cluster's network plugin.\nWith Secondary, the existing network plugin keeps eth0 and Services, and Subnetes gives pods additional interfaces.\nSecondary needs the cluster's existing ranges in networkConfig.podCidrs and networkConfig.serviceCidrs. You can't change the role later.",
       { role: '' },
     ),
     section(
-      'In the role Secondary, Subnetes runs only on the nodes with these labels: key or key=value, several separated by commas.\nThe other nodes get no pod, file or rule. Choose the nodes of the OVN databases among the selected ones.',
+      'In the role Secondary, Subnetes runs only on the nodes with these labels: key or key=value, several separated by commas.\nSubnetes installs nothing on the other nodes. Choose the nodes of the OVN databases among the selected ones.',
       { nodes: '' },
     ),
     section("The image of the Subnetes controller and agent. If tag is empty, the chart's version is used.", {
@@ -396,7 +396,7 @@ With Userspace, a failure of Open vSwitch can take the whole node off the networ
 Examples of the other values:
   databaseSelector: node-role.kubernetes.io/control-plane # a label (key or key=value) of the nodes that may run the OVN databases. Subnetes uses three of these nodes, or one if there are fewer than three
   databaseNodes: [{name: n1}] # pins the OVN databases to one or three nodes, for as long as these nodes are in the cluster
-  version: "${newInstallationOvnVersion}" # the version of OVN. If you omit it, a first helm install takes ${newInstallationOvnVersion} unless you set image, and helm upgrade keeps what runs. helm template and Argo CD take ${defaultOvnVersion}, which has known faults. You can't downgrade OVN later
+  version: "${newInstallationOvnVersion}" # the version of OVN. If you omit it, a first helm install takes ${newInstallationOvnVersion} unless you set image, and helm upgrade keeps the installed version. helm template and Argo CD take ${defaultOvnVersion}, which has known faults. You can't downgrade OVN later
   tolerations: [{key: dedicated, operator: Exists}] # lets the pods ovn-keeper and ovn-certificates run on database nodes that you have tainted
   resources: {northd: {requests: {cpu: "1"}}} # the resources of each OVN container. The containers controller, vswitchd and ovsdb run on every node
   electionTimerSeconds: 5 # the Raft election timer, from 1 to 60. A longer timer suits busy databases, but delays their failover`,
@@ -423,7 +423,7 @@ Examples of the other values:
       cni: { binDir: nodePaths.plugins, confDir: nodePaths.configurations },
     }),
     section(
-      'The Subnetes controller. One replica is the leader, and the others are standbys.\nEach replica needs its own node, so write replicas: 1 for a cluster of one node.\nleaseDurationSeconds, renewDeadlineSeconds and retryPeriodSeconds configure the leader election, and default to 15, 10 and 2.\nLonger times suit a slow API server, but delay a failover.\nWith disableNorthdCheck, the controller does not check the results of ovn-northd, and so neither reports nor repairs its faults.',
+      'The Subnetes controller. One replica is the leader, and the others are standbys.\nEach replica needs its own node, so write replicas: 1 for a cluster of one node.\nleaseDurationSeconds, renewDeadlineSeconds and retryPeriodSeconds configure the leader election, and default to 15, 10 and 2.\nLonger times suit a slow API server, but delay a failover.\nWith disableNorthdCheck, the controller does not look for wrong forwarding rules from ovn-northd, and so neither reports nor repairs them.',
       {
         controller: {
           ...programDefaults.controller,
@@ -449,7 +449,7 @@ Examples of the other values:
     section('The Job that creates the NetworkConfig.', { jobs: { resources: { requests: otherRequests.jobs } } }),
     section('The log level: error, warn, info or debug. The default is info.', { logLevel: '' }),
     section(
-      'The controller and the agents serve /metrics at this address of their node, without encryption.\nThe default is 127.0.0.1. Write 0.0.0.0 or "::" so that Prometheus can connect.\ntokenSecret names a Secret whose key "token" other hosts must send as a bearer token. Without it, they get no metrics about Vpcs, Subnets and Gateways.\npodMonitor and prometheusRule create the scrape configuration and the alerts for Prometheus Operator.\nIf your Prometheus selects these objects by label, set labels, for example to {release: kube-prometheus-stack}.\nrunbookUrl is the address of your copy of operator/monitoring/README.md. Without it, alerts link to their rules in Prometheus.',
+      'The controller and the agents serve /metrics at this address of their node, without encryption.\nThe default is 127.0.0.1. Write 0.0.0.0 or "::" so that Prometheus can connect.\ntokenSecret names a Secret whose key "token" other hosts must send as a bearer token. Without the token, other hosts get no metrics about Vpcs, Subnets and Gateways.\npodMonitor and prometheusRule create the scrape configuration and the alerts for Prometheus Operator.\nIf your Prometheus selects these objects by label, set labels, for example to {release: kube-prometheus-stack}.\nrunbookUrl is the address of your copy of operator/monitoring/README.md. Without runbookUrl, alerts link to their rules in Prometheus.',
       {
         metrics: {
           address: '',

@@ -52,7 +52,7 @@ export interface EgressProps {
   readonly spec: EgressSpecProps;
 }
 
-/** Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets, unless a Subnet has the egress mode None. An Egress does not apply to pods that have a floating IP or are directly on a physical network. */
+/** Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets, unless a Subnet has the egress mode None. A pod's floating IP overrides an Egress only in the floating IP's address families. An Egress does not apply to pods that are directly on a physical network. */
 export class Egress extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'Egress';

@@ -57,7 +57,7 @@ const table = {
   },
   ovnVersion: {
     since: '0.3.0',
-    old: 'The bundled OVN is 25.03, which has known faults. A Helm chart that is rendered without a cluster still chooses it.',
+    old: 'The bundled OVN is 25.03, which has known faults. A Helm chart that is rendered without a cluster still chooses 25.03.',
     new: 'The bundled OVN is 26.03 with our patches.',
     before: "OVN's databases can't go back to the older version.",
     setting: { advice: 'run "subnetes install --ovn-version 26.03" (Helm: ovn.version)' },
@@ -71,8 +71,8 @@ const table = {
   },
   policyRanges: {
     since: '0.4.0',
-    old: "A policy's range that contains the join network matches every node.",
-    new: "Such a range matches a node only if it contains one of the node's own addresses.",
+    old: "A range in a policy matches every node if it contains the join network (the nodes' addresses inside a Vpc).",
+    new: "Such a range matches a node only if it contains the node's InternalIP or ExternalIP.",
     warning: "a policy's range that contains the join network matches every node, also nodes outside that range",
     before: 'The policies that would change report RangeContainsJoinNetwork.',
     matters: (config): boolean => roleHas(roleIn(config.spec), 'serviceProxy') && isNewIn(config, 'policyEnforcement'),
@@ -96,23 +96,23 @@ const table = {
   },
   publicServices: {
     since: '0.4.2',
-    old: "Nodes drop what a private Vpc sends through them to the load balancer addresses and externalIPs of other Vpcs' Services.",
-    new: 'Nodes forward these connections as those of an external client.',
+    old: "Nodes drop connections from a private Vpc to the load balancer addresses and externalIPs of other Vpcs' Services.",
+    new: 'Nodes forward these connections as if they came from an external client.',
     before:
-      'If only a firewall outside the cluster protects such an address, set loadBalancerSourceRanges in its Service. "subnetes plan" shows the Services that open.',
+      'If only a firewall outside the cluster protects such an address, set loadBalancerSourceRanges in its Service. "subnetes plan" shows the Services that become reachable.',
   },
   exposedNodePorts: {
     since: '0.4.6',
-    old: "The pods of a private Vpc reach its NodePorts at the address of every node, even with exposedNodeSelector. OVN's flows for that grow with Services times nodes.",
+    old: "The pods of a private Vpc reach its NodePorts at the address of every node, even with exposedNodeSelector. OVN needs forwarding rules for each pair of a Service and a node.",
     new: 'With exposedNodeSelector, the pods reach these NodePorts only at the selected nodes, as external clients do.',
-    before: 'Pods that call such a NodePort at another node must use the ClusterIP instead.',
+    before: 'Pods that call such a NodePort at an unselected node must use the ClusterIP instead.',
   },
   allowedPodRanges: {
     since: '0.4.8',
-    old: "Beside another plugin, a Vpc can't reach any address in spec.podCidrs through the nodes.",
-    new: 'An entry of allowedPrivateCidrs opens a part of that range, if the entry is narrower than the range.',
+    old: "If Subnetes runs beside another plugin, a Vpc can't reach any address in spec.podCidrs through the nodes.",
+    new: 'A Vpc can reach a part of spec.podCidrs by listing that smaller range in allowedPrivateCidrs.',
     before:
-      "The Vpcs that would change say so in their condition Ready. An entry also opens the other plugin's pods in it.",
+      "The Vpcs that would change say so in their condition Ready. The other plugin's pods in a listed range become reachable too.",
   },
 } as const satisfies Readonly<Record<string, Switch>>;
 

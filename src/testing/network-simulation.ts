@@ -144,7 +144,7 @@ export class NetworkSimulation {
 
   /**
    * Returns whether every pod of `from` can connect to every pod of `to`. Unlike `assertReaches`, this method does not throw if
-   * the connection is blocked, so you can check the result with your own test library. Between two pods, it does not look for a path through
+   * the connection is blocked, so you can check the result with your own test library. Between two pods, the method ignores paths through
    * a public address of the server.
    */
   connection(from: Endpoint, to: Endpoint, port: Port | number, options: ConnectionOptions = {}): ConnectionResult {

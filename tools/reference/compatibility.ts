@@ -14,7 +14,7 @@ export function compatibilityPage(): readonly string[] {
   });
   return [
     '# Compatibility',
-    'Manifests, programs and command lines that work with one release of Subnetes keep working with later releases. What a release has stored in Kubernetes, in OVN or on the nodes opens in every later release. The support window limits neither promise.',
+    'Manifests, programs and command lines that work with one release of Subnetes keep working with later releases. Every later release can read the data that an earlier release stored in Kubernetes, in OVN or on the nodes. Both promises also hold for releases that no longer get fixes.',
     '## Support window',
     table(
       ['part', 'supported'],
@@ -22,20 +22,20 @@ export function compatibilityPage(): readonly string[] {
         ['Subnetes', 'Fixes go into the newest release only.'],
         ['Kubernetes', '[The tested versions](../install/requirements.md).'],
         [
-          'the bundled OVN',
+          'the bundled OVN, which Subnetes installs',
           'The version that a new installation gets, today 26.03. Only that version gets our patches.',
         ],
         [
           'any other OVN, from 23.03 on',
-          'What works on it today keeps working. It has [known faults](../../SECURITY.md#known-faults-of-ovn), which Subnetes does not fix.',
+          'Features that work on such an OVN today keep working. That OVN has [known faults](../../SECURITY.md#known-faults-of-ovn), which Subnetes does not fix.',
         ],
       ],
     ),
     'A feature that is added after 0.4.1 may require the bundled OVN. On another OVN, Subnetes then refuses the objects that use the feature, and their conditions give that reason.',
     '## Old and new behaviour',
-    'Where a new default could stop traffic that flows today, only new installations get it. An upgraded installation keeps the old behaviour until you switch, and `subnetes status` warns about what is at risk.',
+    'If a new default could block existing traffic, only new installations get that default. An upgraded installation keeps the old behaviour until you switch, and `subnetes status` warns about what is at risk.',
     table(['switch', 'new since', 'old behaviour', 'new behaviour', 'to switch'], rows),
-    'To keep an old behaviour without the warning, write it into the NetworkConfig: `Old` in `spec.compatibility`, `policyRanges: Legacy` or `misplacedPods: Report`. The warnings about `policyEnforcement` and OVN stay.',
-    "The NetworkConfig's status records how the installation began, for example in `status.firstRelease`. A NetworkConfig that you create again, or restore without its status, therefore counts as a new installation. Write your choices into its spec to keep them.",
+    'To keep an old behaviour without the warning, choose it explicitly in the NetworkConfig: set the switch to `Old` in `spec.compatibility`, or set `policyRanges: Legacy` or `misplacedPods: Report`. You cannot silence the warnings about `policyEnforcement` and the OVN version.',
+    "The NetworkConfig's status records which defaults apply, for example by naming the first installed release in `status.firstRelease`. A NetworkConfig that you create again, or restore without its status, therefore counts as a new installation. To keep an old behaviour in that case, set it in the NetworkConfig's spec.",
   ];
 }

@@ -7397,7 +7397,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets, unless a Subnet has the egress mode None. An Egress does not apply to pods that have a floating IP or are directly on a physical network.
+          description: Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets, unless a Subnet has the egress mode None. A pod's floating IP overrides an Egress only in the floating IP's address families. An Egress does not apply to pods that are directly on a physical network.
           properties:
             apiVersion:
               type: string

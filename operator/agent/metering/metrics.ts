@@ -30,7 +30,7 @@ export function trafficMetrics(registry: Registry, meter: TrafficMeter): void {
   const help = {
     bytes:
       'Bytes that entered (ingress) or left (egress) a Vpc on this node, including Ethernet headers. The path is nodes, gateway, floating_ip, load_balancer, peering or platform. The tenant is the namespace of the VpcClaim',
-    packets: 'Packets that entered or left a Vpc on this node, with the same labels as the bytes',
+    packets: 'Packets that entered or left a Vpc on this node, with the same labels as the byte counter',
   };
   for (const unit of units) {
     const name = trafficMetricNames[unit];

@@ -71,7 +71,7 @@ export function zoneMetrics(registry: Registry, sources: ConnectionSources): voi
     registry,
     {
       name: 'subnetes_pod_connections',
-      help: "Conntrack entries of the Vpc's busiest pod interface on this node. The series exists only while pods have a limit",
+      help: "Conntrack entries of the Vpc's busiest pod interface on this node. The series exists only while pods have a connection limit",
       labelNames,
     },
     seriesOf('count'),

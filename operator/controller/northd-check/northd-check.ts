@@ -27,7 +27,7 @@ export const pauseMs = (intervalMs: number, busyMs: number): number => Math.max(
 export function northdCheckMetrics(registry: Registry) {
   const checks = new Counter({
     name: 'subnetes_northd_checks_total',
-    help: "Comparisons of ovn-northd's results with a full computation. The result is equal, different, disturbed (by another change) or failed",
+    help: "Checks that ovn-northd's incremental results equal a full recomputation. The result is equal, different, disturbed (by another change) or failed",
     labelNames: ['result'],
     registers: [registry],
   });
@@ -35,13 +35,13 @@ export function northdCheckMetrics(registry: Registry) {
   for (const result of ['equal', 'different', 'disturbed', 'failed']) checks.inc({ result }, 0);
   const rows = new Counter({
     name: 'subnetes_northd_repaired_rows_total',
-    help: 'Rows of the southbound database that were wrong, missing or left over until such a full computation',
+    help: 'Rows of the southbound database that were wrong, missing or stale, and that a full recomputation by ovn-northd repaired',
     labelNames: ['table'],
     registers: [registry],
   });
   const seconds = new Gauge({
     name: 'subnetes_northd_check_seconds',
-    help: 'For how long the last check kept ovn-northd busy',
+    help: 'Time that ovn-northd spent on the last full recomputation that the controller requested as a check',
     registers: [registry],
   });
   return { checks, rows, seconds };

@@ -4733,7 +4733,7 @@ export type IP = Resource<'IP', IPSpec, IPStatus>;
 /** A NAT gateway that connects a Vpc to a physical network (an External Subnet), or to the nodes' own network. One active node carries the traffic, and other nodes are standbys. */
 export type Gateway = Resource<'Gateway', GatewaySpec, GatewayStatus>;
 
-/** Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets, unless a Subnet has the egress mode None. An Egress does not apply to pods that have a floating IP or are directly on a physical network. */
+/** Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets, unless a Subnet has the egress mode None. A pod's floating IP overrides an Egress only in the floating IP's address families. An Egress does not apply to pods that are directly on a physical network. */
 export type Egress = Resource<'Egress', EgressSpec, EgressStatus>;
 
 /** A NetworkAttachment gives selected pods in its namespace an additional network interface. It can also back the pods' primary interface (eth0) with a device such as an SR-IOV virtual function. */
