@@ -1,5 +1,5 @@
 // Writes all files of a release into the folder of its first argument. The second is the archive of the sources, in a copy of which release.sh runs it.
-import { copyFile, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { appendFile, copyFile, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import packageFile from '../../package.json' with { type: 'json' };
 import { dist } from '../bundles.ts';
@@ -10,10 +10,11 @@ import { writeImageIndex } from '../image-index.ts';
 import { debianInputs } from '../lock/debian.ts';
 import { readLock } from '../lock/lock-file.ts';
 import { imageNodeVersion } from '../node-binary.ts';
+import { buildPackage } from '../package.ts';
 import { releasedImages, useCompiledOvn } from '../released-images.ts';
 import { installationNote, krewManifest, releaseNotes, writeChart, writePlugin } from './archives.ts';
 import { type Artifact, billOfMaterials, imageComponents, npmComponents } from './sbom.ts';
-import { sourcesOf, writeSources } from './sources.ts';
+import { downloadSources, sourcesOf, writeSources } from './sources.ts';
 
 const { version } = packageFile;
 const [folder = 'dist/release', source = ''] = process.argv.slice(2);
@@ -29,9 +30,11 @@ await writeFile(path('notes.md'), `${installationNote(version, packageFile.confi
 const names = {
   npm: `subnetes-${version}.tgz`,
   plugin: `kubectl-subnetes-${version}.tar.gz`,
-  sources: `subnetes-image-sources-${version}.tar`,
   chart: `subnetes-chart-${version}.tgz`,
 };
+await buildPackage();
+// npm would warn users of the script "prepare", which only a clone needs.
+await run('npm', ['pkg', 'delete', 'scripts']);
 await run('npm', ['pack', '--silent', '--pack-destination', folder], { timeout: 300_000 });
 await writePlugin(path(names.plugin), path(names.npm));
 await writeChart(path(names.chart), 'charts/subnetes');
@@ -57,16 +60,22 @@ for (const [target, { build }] of Object.entries(releasedImages)) {
   contents.set(name, [...minified, ...found.flat()]);
 }
 
-const sources = await debianInputs()
-  .download(sourcesOf([...contents.values()].flat(), readLock()))
-  .catch((error: unknown) => {
+const wanted = sourcesOf([...contents.values()].flat(), readLock());
+console.log(`release: downloading ${wanted.length} source packages …`);
+const { files, missing } = await downloadSources(wanted, (packages) => debianInputs().download(packages));
+if (missing.length > 0) {
+  const lack = `The sources of these packages are missing: ${missing.join(', ')}.`;
+  if (process.env.SOURCES !== 'incomplete') {
     console.error(
-      `make release: a source is missing: ${error}. Set DEBIAN_FILES to a folder that has it, or use another mirror`,
+      `make release: ${lack} Set DEBIAN_FILES to a folder that has them, or use another mirror. For a release that you will not publish, set SOURCES=incomplete`,
     );
-    return process.exit(1);
-  });
-await writeSources(path(names.sources), sources);
-contents.set(names.sources, []);
+    process.exit(1);
+  }
+  await appendFile(path('notes.md'), `\n**Do not publish the images of this build.** ${lack}\n`);
+}
+const sources = `subnetes-image-sources-${version}${missing.length > 0 ? '-incomplete' : ''}.tar`;
+await writeSources(path(sources), files);
+contents.set(sources, []);
 
 const artifacts: Artifact[] = [];
 for (const [name, components] of contents) artifacts.push({ name, sha256: await sha256Of(path(name)), components });

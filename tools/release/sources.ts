@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { run } from '../command.ts';
 import { neutralTar } from '../image-archive.ts';
 import { lockedPackage } from '../lock/debian.ts';
+import { MissingInputError } from '../lock/debian-archives.ts';
 import { type Lock, type LockedPackage, lockPath } from '../lock/lock-file.ts';
 import { ovnRecipe } from '../ovn-source/build.ts';
 import type { Component } from './component.ts';
@@ -16,6 +17,25 @@ export function sourcesOf(components: readonly Component[], lock: Lock): readonl
   const properties = components.flatMap((component) => component.properties ?? []);
   const keys = new Set(properties.filter(({ name }) => name === sourceProperty).map(({ value }) => value));
   return [...keys].map((key) => lockedPackage(lock, key));
+}
+
+/** Downloads source packages. It goes on after a missing one, so that a single run names all that are missing. */
+export async function downloadSources(
+  packages: readonly LockedPackage[],
+  download: (packages: readonly LockedPackage[]) => Promise<readonly string[]>,
+): Promise<{ readonly files: readonly string[]; readonly missing: readonly string[] }> {
+  const files: string[] = [];
+  const missing: string[] = [];
+  for (const each of packages) {
+    try {
+      files.push(...(await download([each])));
+    } catch (error) {
+      if (!(error instanceof MissingInputError)) throw error;
+      console.error(`release: ${error.message}`);
+      missing.push(`${each.name} ${each.version}`);
+    }
+  }
+  return { files, missing };
 }
 
 /** Packs the files of source packages into the folder `sources` of an archive, with the lock and the script that compiles OVN. */

@@ -14,11 +14,12 @@ import { helmBinary } from '../../../tools/helm/build.ts';
 import { writeImageArchive } from '../../../tools/image-archive.ts';
 import { type ImageTitle, imageLabels } from '../../../tools/image-labels.ts';
 import { listPackages } from '../../../tools/image-packages.ts';
+import { MissingInputError } from '../../../tools/lock/debian-archives.ts';
 import { releaseNotes, writeChart } from '../../../tools/release/archives.ts';
 import type { Component } from '../../../tools/release/component.ts';
 import { licencesIn } from '../../../tools/release/debian-components.ts';
 import { goComponents, imageComponents } from '../../../tools/release/sbom.ts';
-import { writeSources } from '../../../tools/release/sources.ts';
+import { downloadSources, writeSources } from '../../../tools/release/sources.ts';
 import { releasedImages } from '../../../tools/released-images.ts';
 
 const { version } = packageFile;
@@ -142,6 +143,14 @@ describe('a release', function () {
     const [source, archive] = [join(folder, 'a.orig.tar'), join(folder, 'sources.tar')];
     await writeSources(archive, [source, source]);
     assert.equal((await run('tar', ['-xOf', archive, 'sources/a.orig.tar'])).stdout, 'the source');
+  });
+
+  it('names every source package that is missing, and hides no other error', async () => {
+    const packages = ['a', 'b', 'c'].map((name) => ({ name, version: '1' }) as never);
+    const failingWith = (error: Error) =>
+      downloadSources(packages, async ([each]) => (each!.name === 'b' ? ['b.dsc'] : Promise.reject(error)));
+    assert.deepEqual(await failingWith(new MissingInputError('gone')), { files: ['b.dsc'], missing: ['a 1', 'c 1'] });
+    await assert.rejects(failingWith(new Error('the disk is full')), /the disk is full/);
   });
 
   it('has the same images and labels as the Dockerfile', async () => {
