@@ -88,7 +88,7 @@ async function keyChanges(): Promise<readonly Finding[]> {
         findings.push(
           {
             ...common,
-            what: `${beside}: what each agent receives for one new key`,
+            what: `${beside}: data that each agent receives when one node changes its WireGuard key`,
             value: each(sent.reduce((sum, [, { bytes }]) => sum + bytes, 0)) / 1024,
             unit: 'KiB',
             goal: { of: 'value', atMost: 4 },

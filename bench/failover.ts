@@ -44,7 +44,7 @@ export async function failover(): Promise<readonly Finding[]> {
         what,
         unit: 's',
         ...paired(
-          '2 ovn-controllers',
+          'with 2 nodes',
           costs.many.rounds.map(({ wall }, round) => [wall, costs.two.rounds[round]!.wall]),
         ),
         goal: { of: 'ratio', atMost: 2 },

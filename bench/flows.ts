@@ -70,7 +70,7 @@ export async function flows(): Promise<readonly Finding[]> {
       { ...common, what: 'from the start of the command until it watches', value: middle('start'), unit: 'ms' },
       {
         ...common,
-        what: 'from a connection to its line',
+        what: 'Time until `subnetes flows` prints a new connection',
         value: middle('shown'),
         unit: 'ms',
         goal: { of: 'value', atMost: 2000 },
@@ -85,7 +85,7 @@ export async function flows(): Promise<readonly Finding[]> {
       },
       {
         ...common,
-        what: "growth of the agent's memory in that flood",
+        what: "Growth of the agent's memory while `subnetes flows` watches a flood of dropped connections",
         value: watched.grownMiB,
         unit: 'MiB',
         goal: { of: 'value', atMost: 32 },

@@ -32,19 +32,20 @@ interface NodeCost {
 }
 
 const sum = (parts: ByProgram): number => Object.values(parts).reduce((all, each) => all + each, 0);
-const told = (parts: ByProgram): string =>
+const units = { memory: 'MiB', 'CPU time': 'ms' } as const;
+const told = (parts: ByProgram, unit: string): string =>
   Object.entries(parts)
-    .map(([name, value]) => `${name} ${rounded(value)}`)
+    .map(([name, value]) => `${name} used ${rounded(value)} ${unit}`)
     .join(', ');
 const changeRounds = (): number => size('CHANGE_ROUNDS', 20);
 
 function compared(beside: string, ours: NodeCost, baseline: string, theirs: NodeCost) {
   return (['memory', 'CPU time'] as const).map((figure) => ({
     what: `The ${figure} of one node, while other nodes run ${beside}`,
-    unit: figure === 'memory' ? 'MiB' : 'ms',
+    unit: units[figure],
     value: sum(ours[figure]),
     ceiling: { what: baseline, value: sum(theirs[figure]) },
-    note: `${told(ours[figure])}. Baseline: ${told(theirs[figure])}.`,
+    note: `${told(ours[figure], units[figure])}. In the baseline, ${told(theirs[figure], units[figure])}.`,
   }));
 }
 
@@ -78,7 +79,7 @@ export function nodeCost(): Promise<readonly Finding[]> {
       await measure(beside, isLargest ? [0.3, 0.4] : []);
       const central = scene.centralMemory();
       const memory = { what: `memory of the central programs, ${pods} pods`, unit: 'MiB', value: sum(central) };
-      findings.push({ ...common, ...memory, note: told(central) });
+      findings.push({ ...common, ...memory, note: told(central, 'MiB') });
       if (!isLargest) continue;
       const ownSubnets = Math.ceil(subnets / 6);
       const [ours, theirs] = await scene.firstPods(ownSubnets - 1);
@@ -213,7 +214,7 @@ class Scene {
     await this.#bed.nbctl('--timeout=300', '--wait=hv', 'sync');
     const times = this.#each((pid, name, node) => ((allSeconds(pid) - before[node]![name]!) * 1000) / rounds);
     const costs = this.#each(workerMiB).map((memory, node) => ({ memory, 'CPU time': times[node]! }));
-    for (const cost of costs) step(`MiB: ${told(cost.memory)}; ms: ${told(cost['CPU time'])}`);
+    for (const cost of costs) step(`${told(cost.memory, 'MiB')}; ${told(cost['CPU time'], 'ms')}`);
     return costs;
   }
 

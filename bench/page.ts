@@ -37,7 +37,7 @@ const sections: Readonly<Record<string, readonly Paragraph[]>> = {
       item: 'beside',
       what: /^An unrelated pod/,
       text: ({ ours, baseline }) =>
-        `When Subnetes ran beside the reference plugins, a pod in a namespace without NetworkAttachments was Ready after **${ours}**. In the same run, such a pod was Ready after ${baseline} without Subnetes.`,
+        `Subnetes can also [run beside another plugin](../install/beside.md), and give selected pods a second interface. Beside the reference plugins, a pod in a namespace that did not use Subnetes was Ready after **${ours}**. In the same run, such a pod was Ready after ${baseline} without Subnetes.`,
     },
   ],
   'How fast is the traffic?': [
@@ -46,7 +46,7 @@ const sections: Readonly<Record<string, readonly Paragraph[]>> = {
       what: /^two nodes: TCP/,
       text: ({ share }) =>
         'The TCP benchmarks run in a virtual machine with one core, where the Linux kernel forwards the packets. Real servers are much faster, so this section gives only percentages.\n\n' +
-        `We measured TCP throughput between two pods on different nodes, and then between two network namespaces that Open vSwitch connects without any rules from Subnetes. The pods reached **${share}** of the throughput of the namespaces.`,
+        `We measured TCP throughput between two pods on different nodes, and compared it with a baseline: two Linux network namespaces that Open vSwitch connects without any rules from Subnetes. The pods reached **${share}** of the baseline's throughput.`,
     },
     {
       item: 'kernel-path',
@@ -91,66 +91,66 @@ const sections: Readonly<Record<string, readonly Paragraph[]>> = {
       item: 'tenants',
       what: /^Time until a new tenant's first pods/,
       text: ({ ours, baseline, size }) =>
-        `This benchmark runs ${size('TENANTS')} tenants on ${size('NODES')} simulated nodes and two real ones. Each tenant has a VpcClaim with two Subnets, ten pods, two Services and two NetworkPolicies. ` +
-        'Pods on three nodes have [platform access](../guides/platform-access.md) to all tenants, and a tenth of the tenants have an exposed Service or a Gateway. A second cluster has a tenth as many tenants. The databases are not replicated.\n\n' +
-        `From the creation of a new tenant's namespace and VpcClaim, it took **${ours}** until two of its pods reached each other. In the smaller cluster, it took ${baseline}.`,
+        `This benchmark runs ${size('TENANTS')} tenants on ${size('NODES')} simulated nodes and two real ones. Each tenant has a network that it requested with a [VpcClaim](../guides/self-service.md), with two Subnets, ten pods, two Services and two NetworkPolicies. ` +
+        'Three nodes run add-on pods that may connect to all tenants through [platform access](../guides/platform-access.md), as an ingress controller would. A tenth of the tenants expose a Service or have a NAT gateway. The OVN databases are not replicated. For comparison, a smaller cluster has a tenth as many tenants.\n\n' +
+        `A new tenant's first two pods reached each other **${ours}** after we created its namespace and VpcClaim (${baseline} in the smaller cluster).`,
     },
     {
       item: 'tenants',
       what: /^Time until a tenant's first pod on a node/,
       text: ({ ours, baseline }) =>
-        `When an existing tenant started its first pod on a node, that pod had its first reply after **${ours}**, and after ${baseline} in the smaller cluster.`,
+        `For existing tenants, we measured the *start time* of a pod, from its creation until it could ping another pod. A tenant's first pod on a node had a start time of **${ours}** (${baseline} in the smaller cluster).`,
     },
     {
       item: 'tenants',
       what: /behind a new tenant/,
       text: ({ ours, baseline }) =>
-        `A further pod on that node needed ${baseline}. If the pod came just after another tenant's new network, it needed **${ours}**.`,
+        `If the node already ran a pod of the same tenant, the start time was ${baseline}. New pods wait longer while ovn-northd, OVN's central compiler, recomputes all forwarding rules. Just after another tenant had created a network, the start time rose to **${ours}**.`,
     },
     {
       item: 'tenants',
       what: /behind the check/,
       text: ({ ours }) =>
-        `Just after the start of [the check of ovn-northd](../operate/northd-check.md), it needed **${ours}**.`,
+        `Subnetes also [verifies the forwarding rules periodically](../operate/northd-check.md) by having them recomputed. At the beginning of such a recomputation, a pod's start time was **${ours}**.`,
     },
     {
       item: 'tenants',
       what: /burst \(longest\)/,
-      text: ({ ours }) => `While 100 VpcClaims arrived within ten seconds, the slowest such pod needed **${ours}**.`,
+      text: ({ ours }) => `When we added 100 tenants in ten seconds, the longest start time was **${ours}**.`,
     },
     ...Object.entries({
-      controller: 'The controller',
+      controller: 'The Subnetes controller',
       'ovn-northd': 'ovn-northd',
-      southbound: 'The server of the southbound database',
-      'ovn-controller': 'On a node with pods of 13 tenants, ovn-controller',
-      agent: "That node's agent",
+      southbound: "OVN's southbound database, which stores the forwarding rules,",
+      'ovn-controller': 'On a node with pods of 13 tenants, the OVN daemon ovn-controller',
+      agent: 'On a node with pods of 13 tenants, the Subnetes agent',
     }).map(
       ([program, name]): Paragraph => ({
         item: 'tenants',
         what: new RegExp(`^Memory of ${program} beside`),
-        text: ({ ours, baseline }) => `${name} used **${ours}** of memory, and ${baseline} in the smaller cluster.`,
+        text: ({ ours, baseline }) => `${name} used **${ours}** of memory (${baseline} in the smaller cluster).`,
       }),
     ),
     {
       item: 'tenants',
       what: /first client of platform access/,
       text: ({ ours }) =>
-        `A node with a client of platform access has the flows of all tenants. Its first client waited **${ours}** for its interface.`,
+        `A node that runs an add-on pod with platform access (an *add-on node*) needs the forwarding rules of all tenants. The first add-on pod on a node waited **${ours}** for its network interface, while the node installed these rules.`,
     },
     {
       item: 'tenants',
-      what: /^Memory of ovn-controller on that node/,
-      text: ({ ours }) => `That node's ovn-controller then had **${ours}**.`,
+      what: /^Memory of ovn-controller on an add-on node/,
+      text: ({ ours }) => `On the add-on node, ovn-controller used **${ours}** of memory.`,
     },
     {
       item: 'tenants',
-      what: /that node's ovn-controller for a new tenant/,
-      text: ({ ours }) => `It needed **${ours}** of CPU time for each further tenant.`,
+      what: /add-on node's ovn-controller for a new tenant/,
+      text: ({ ours }) => `Each new tenant cost the add-on node's ovn-controller **${ours}** of CPU time.`,
     },
     {
       item: 'tenants',
-      what: /agent for a scrape/,
-      text: ({ ours }) => `A scrape of the metrics cost that node's agent **${ours}** of CPU time.`,
+      what: /agent for a metrics scrape/,
+      text: ({ ours }) => `Each Prometheus scrape cost the add-on node's agent **${ours}** of CPU time.`,
     },
   ],
   'How long does recovery take?': [

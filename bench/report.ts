@@ -75,10 +75,13 @@ export function markdown(results: readonly ItemResult[]): string {
   return `${[
     '<!-- Generated from bench/report.ts by `make bench`: do not edit. -->',
     '# Benchmark goals and runs',
-    '[results.json](../bench/results.json) has every figure of `make bench`, with its sizes, program versions and notes. [The page for users](../bench/results.md) explains the main figures. ' +
-      'To repeat one benchmark, run `make bench ONLY=NAME`. Its file in the folder `bench` describes its method.',
+    '[results.json](../bench/results.json) has every figure of `make bench`, with the cluster sizes, program versions and notes. [The page for users](../bench/results.md) explains the main figures. ' +
+      'To repeat one benchmark, run `make bench ONLY=NAME`. The source of each benchmark, in the folder `bench`, describes the method.',
     '## Goals',
-    `${met.length} of ${met.length + missed.length} goals are met. A baseline is measured in the same run as its figure, and the ratio is the figure divided by the baseline.`,
+    `${met.length} of ${met.length + missed.length} goals are met. Most goals compare a figure with a baseline from the same run, and the ratio is the figure divided by the baseline. "Beside 1,000 tenants" means that the cluster already has that many tenants.`,
+    'In `node-cost`, `node-subnet` and `node-tenants`, the CPU time is for one round of changes: a pod starts and stops on another node, and a Service, an endpoint and a policy change.',
+    'In `tenants`, the agent and ovn-controller are measured on a worker node. The *gateway node* also runs Gateways. An *add-on pod* may connect to all tenants through [platform access](../guides/platform-access.md), and an *add-on node* runs such a pod.',
+    'In `beside`, Subnetes runs next to the CNI plugins `ptp` and `host-local`, and an *unrelated pod* has no interface from Subnetes.',
     table(['benchmark', 'what', 'measured', 'baseline', 'ratio', 'goal'], [...missed, ...met].map(goalRow)),
     ...(notes.length === 0 ? [] : ['Notes on the missed goals:', notes.join('\n')]),
     '## Runs',
@@ -98,7 +101,7 @@ const goalRow = (each: Measurement): readonly string[] => [
   `${rounded(each.value)} ${each.unit}`,
   baselineText(each),
   each.ratio === undefined ? '' : rounded(each.ratio),
-  `${goalText(each.goal)}: ${verdictText(each)}`,
+  `${goalText(each.goal)}${each.goal?.of === 'value' ? ` ${each.unit}` : ''}: ${verdictText(each)}`,
 ];
 
 /** A long note is cut after its first sentence. */

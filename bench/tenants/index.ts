@@ -104,7 +104,7 @@ function againstEarlier(few: Results, many: Results): readonly Figure[] {
         };
   return [
     figure('CPU time of ovn-northd', many, ['ovn-northd'], 0.4),
-    figure('CPU time of the agent and ovn-controller of another node', few, ['agent', 'ovn-controller'], 0.3),
+    figure('CPU time of the agent and ovn-controller of a worker node', few, ['agent', 'ovn-controller'], 0.3),
   ].flat();
 }
 
@@ -159,15 +159,15 @@ function atLargest({
   });
   const slowest = pods.reduce((a, b) => (b.reply > a.reply ? b : a));
   return [
-    recomputations('a new claim', changes['a new tenant'], 1),
-    { ...recomputations('a new node', node, 1), note: `CPU ms: ${told(node.cpuMs)}.` },
-    recomputations('a server pod', changes['a pod'], 0),
-    recomputations("a client pod that is not its node's first", client, 0),
+    recomputations('a new VpcClaim', changes['a new tenant'], 1),
+    { ...recomputations('a new node', node, 1), note: `CPU time of each program, in ms: ${told(node.cpuMs)}.` },
+    recomputations('a new pod of a tenant', changes['a pod'], 0),
+    recomputations("an add-on node's next add-on pod", client, 0),
     {
-      what: `CPU time of ovn-northd for ${burst.claims} claims within ${burst.ms / 1000} s, ${beside}`,
+      what: `CPU time of ovn-northd for ${burst.claims} VpcClaims within ${burst.ms / 1000} s, ${beside}`,
       unit: 'ms',
       value: cpuOf(cost, 'ovn-northd'),
-      ceiling: { what: 'one claim', value: cpuOf(changes['a new tenant'], 'ovn-northd') },
+      ceiling: { what: 'one VpcClaim', value: cpuOf(changes['a new tenant'], 'ovn-northd') },
       ...ratio(5),
       note: `${cost.recomputations} full recomputations. It includes the work for ${pods.length} pods. The claims were Ready after ${rounded(cost.seconds)} s. CPU ms: ${told(cost.cpuMs)}.`,
     },
@@ -176,10 +176,10 @@ function atLargest({
     wait('during that burst (median)', median(pods.map(({ reply }) => reply))),
     { ...wait('during that burst (longest)', slowest.reply), note: `Seconds since its request: ${told(slowest)}.` },
     {
-      what: `Time without a controller after its leader is killed, beyond the Lease, ${beside}`,
+      what: `Time for a standby controller to serve a new pod after it has taken over the Lease, ${beside}`,
       unit: 's',
       value: controller.takeover,
-      ceiling: { what: 'a fresh start', value: controller.start },
+      ceiling: { what: 'a newly started controller', value: controller.start },
       ...ratio(0.2),
     },
   ];
@@ -195,19 +195,19 @@ function onClientNode({ beside, changes, memory, waits, clientNode }: Results): 
       note: `CPU ms: ${told(clientNode.arrival.cpuMs)}.`,
     },
     {
-      what: `Memory of ovn-controller on that node, ${beside}`,
+      what: `Memory of ovn-controller on an add-on node, ${beside}`,
       unit: 'MiB',
       value: clientNode.memory['ovn-controller']!,
       ceiling: { what: 'without a client', value: memory['ovn-controller']! },
     },
     {
-      what: `CPU time of that node's ovn-controller for a new tenant, ${beside}`,
+      what: `CPU time of an add-on node's ovn-controller for a new tenant, ${beside}`,
       unit: 'ms',
       value: cpuOf(clientNode.tenant, 'ovn-controller'),
       ceiling: { what: 'without a client', value: cpuOf(changes['a new tenant'], 'ovn-controller') },
     },
     {
-      what: `CPU time of that node's agent for a scrape, ${beside}`,
+      what: `CPU time of an add-on node's agent for a metrics scrape, ${beside}`,
       unit: 'ms',
       value: cpuOf(clientNode.scrape, 'agent'),
       ceiling: { what: 'the time between two scrapes', value: 30_000 },

@@ -210,8 +210,8 @@ export class Scene {
       southbound: central.daemon('southbound'),
       agent: this.#agents.get(worker)?.daemon,
       'ovn-controller': this.bed.node(worker).daemon('ovn-controller'),
-      "the edge's agent": this.#agents.get(edge)?.daemon,
-      "the edge's ovn-controller": this.bed.node(edge).daemon('ovn-controller'),
+      "the gateway node's agent": this.#agents.get(edge)?.daemon,
+      "the gateway node's ovn-controller": this.bed.node(edge).daemon('ovn-controller'),
     };
     const running = Object.entries(daemons).flatMap(([name, daemon]) =>
       daemon?.running ? [[name, daemon.program]] : [],
