@@ -18,7 +18,7 @@ import { ConfFolder, isConfigurationName, namesIn } from './conf-folder.ts';
 import { graceMs, setDeadline } from './expiry.ts';
 import { PluginFolderCheck } from './plugin-folder.ts';
 
-/** Milliseconds between two checks of the files. Changes of the other plugin's lists are noticed at once. */
+/** Milliseconds between two checks of the files. Changes of the other plugin's lists and the loss of our executable are noticed at once. */
 const POLL_MS = 3_000;
 
 /** The uninstallation creates this file in the agent's folder, so that an agent that still runs does not restore the drop-ins. */
@@ -54,7 +54,7 @@ export class DropIns {
   readonly #check = new PluginFolderCheck();
   #reported: AgentInputs['DropIn'] | undefined;
   #poll: NodeJS.Timeout | undefined;
-  #watcher: FSWatcher | undefined;
+  readonly #watchers: FSWatcher[] = [];
 
   constructor(options: DropInsOptions) {
     this.#options = options;
@@ -64,16 +64,24 @@ export class DropIns {
   async start(): Promise<void> {
     await rm(this.#uninstalling, { force: true });
     this.#poll = setInterval(() => this.#due.raise(), POLL_MS).unref();
-    const onError = (error: unknown) =>
-      this.#options.log.warn('cannot watch the CNI configuration; polling', { error });
+    this.#watch(this.#folder.path, isConfigurationName);
+    this.#watch(
+      this.#options.binFolder,
+      (name) => name === pluginName && !existsSync(join(this.#options.binFolder, name)),
+    );
+    this.#due.raise();
+  }
+
+  #watch(folder: string, matters: (name: string) => boolean): void {
+    const onError = (error: unknown) => this.#options.log.warn('cannot watch a CNI folder; polling', { folder, error });
     try {
-      this.#watcher = watch(this.#folder.path, (_event, name) => {
-        if (isConfigurationName(name ?? '')) this.#due.raise();
-      }).on('error', onError);
+      const watcher = watch(folder, (_event, name) => {
+        if (matters(name ?? '')) this.#due.raise();
+      });
+      this.#watchers.push(watcher.on('error', onError));
     } catch (error) {
       onError(error);
     }
-    this.#due.raise();
   }
 
   /** Sets the namespaces that must have a mark. */
@@ -85,7 +93,7 @@ export class DropIns {
   /** The files stay, so that selected pods wait for the next agent until the files expire. */
   async stop(): Promise<void> {
     clearInterval(this.#poll);
-    this.#watcher?.close();
+    for (const watcher of this.#watchers) watcher.close();
     await this.#due.stop();
   }
 
