@@ -4,14 +4,10 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import packageFile from '../../package.json' with { type: 'json' };
 import { KubeClient, loadConnection } from '../../src/kube/index.ts';
-import { roleHas } from '../../src/model/role.ts';
 import { parseResolver } from '../../src/node/names/resolver.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags, readRole } from '../process/index.ts';
 import { metricsTokenVariable } from '../process/metrics-access.ts';
 import { Agent } from './agent.ts';
-import { ConfFolder } from './beside/conf-folder.ts';
-import { hasBecomeForeign } from './beside/departure.ts';
-import { leaveLists } from './beside/removal.ts';
 import { awaitOwnRole } from './beside/role-check.ts';
 import { agentFlags } from './flags.ts';
 import { ignoreMissing } from './host/sysctl.ts';
@@ -98,25 +94,11 @@ const health = new HealthServer({
   token: process.env[metricsTokenVariable],
 });
 
-async function withdrawIfForeign(): Promise<void> {
-  const asking = new KubeClient(connection);
-  try {
-    if (!(await hasBecomeForeign(asking, node))) return;
-    await leaveLists(new ConfFolder(values['cni-conf-dir']), dirname(cniSocket));
-    log.info('Subnetes no longer runs on this node: the container runtime stops calling it');
-  } catch (error) {
-    log.warn('the drop-in file stays for the next agent', { error });
-  } finally {
-    asking.close();
-  }
-}
-
 const shutdown = onShutdown({
   process,
   exit: (code) => process.exit(code),
   stop: async () => {
     await agent.stop();
-    if (roleHas(role, 'dropIn')) await withdrawIfForeign();
     await health.stop();
   },
   log,

@@ -4,9 +4,6 @@
  */
 import { utimes, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { systemNamespace } from '../../../src/api/index.ts';
-import { daemonSets } from '../../../src/kube/built-in.ts';
-import { type KubeClient, KubeError, type KubeObject } from '../../../src/kube/index.ts';
 
 /** Milliseconds for which pods wait for the next agent: usually, and if Subnetes seems to be removed. expiry.go has the first number too. */
 export const graceMs = { usual: 15 * 60_000, afterRemoval: 60_000 } as const;
@@ -19,18 +16,4 @@ export async function setDeadline(socket: string, afterMs: number): Promise<void
   const deadline = new Date(Date.now() + afterMs);
   await writeFile(deadlineFileOf(socket), '', { flag: 'a' });
   await utimes(deadlineFileOf(socket), deadline, deadline);
-}
-
-/** Milliseconds for the API server's answer. A stopping agent has ten seconds in all. */
-const ANSWER_MS = 3_000;
-
-/** Whether the agents' DaemonSet exists; `undefined` without an answer. `helm uninstall` deletes the agent's permissions along with it. */
-export async function hasDaemonSet(client: Pick<KubeClient, 'get'>): Promise<boolean | undefined> {
-  try {
-    const name = { namespace: systemNamespace, name: 'agent' };
-    const { metadata } = await client.get<KubeObject>(daemonSets, name, { deadlineMs: ANSWER_MS });
-    return metadata.deletionTimestamp === undefined;
-  } catch (error) {
-    return error instanceof KubeError && [401, 403, 404].includes(error.status) ? false : undefined;
-  }
 }

@@ -6,9 +6,12 @@ import type { CoreObject } from '../../../src/model/kubernetes/kubernetes-object
 import { local } from '../../../src/node/facts.ts';
 import { markedNamespaces } from '../../../src/node/pods/beside.ts';
 import { ChainedSandboxes } from '../beside/chained-sandboxes.ts';
+import { ConfFolder } from '../beside/conf-folder.ts';
 import { DropIns } from '../beside/drop-ins.ts';
 import { EndedSandboxes } from '../beside/ended-sandboxes.ts';
-import { graceMs, hasDaemonSet, setDeadline } from '../beside/expiry.ts';
+import { graceMs, setDeadline } from '../beside/expiry.ts';
+import { leaveLists } from '../beside/removal.ts';
+import { type Successor, successorOn } from '../beside/successor.ts';
 import { UnpluggedInterfaces } from '../beside/unplugged-interfaces.ts';
 import { rememberSetting } from '../host/original-settings.ts';
 import type { StoreAssignments } from '../pods/assignments.ts';
@@ -21,11 +24,13 @@ import type { Core, Task } from '../task.ts';
 export function chainedPlugin(core: Core, sandboxes: PodSandboxes, assignments: StoreAssignments): Task {
   const { options, node, client, store, ports, followed, readiness, kernel, log } = core;
   let hasAttachments = false;
-  /** An agent that no DaemonSet has started can't tell whether it will have a successor. */
-  let hadDaemonSet: Promise<boolean | undefined> | undefined;
-  const isBeingRemoved = async (): Promise<boolean> =>
-    store.world.get('Namespace', systemNamespace)?.deleting === true ||
-    ((await hadDaemonSet) === true && (await hasDaemonSet(client)) === false);
+  let atStart: Promise<Successor> | undefined;
+  const successor = async (): Promise<Successor> => {
+    if (store.world.get('Namespace', systemNamespace)?.deleting) return 'uninstalled';
+    const [first, now] = await Promise.all([atStart, successorOn(client, node)]);
+    // A missing DaemonSet means nothing to an agent that has never seen one.
+    return now === 'uninstalled' && first !== 'expected' ? 'unknown' : now;
+  };
   const unplugged = new UnpluggedInterfaces(options.cniSocket, ports, sandboxes, log);
   const chained = new ChainedSandboxes({
     sandboxes,
@@ -56,7 +61,7 @@ export function chainedPlugin(core: Core, sandboxes: PodSandboxes, assignments: 
     (world) => world.derive(markedNamespaces, ''),
     (namespaces) => {
       hasAttachments = true;
-      hadDaemonSet ??= hasDaemonSet(client);
+      atStart ??= successorOn(client, node);
       dropIns.want(namespaces);
     },
   );
@@ -77,7 +82,12 @@ export function chainedPlugin(core: Core, sandboxes: PodSandboxes, assignments: 
     linkChanged: (line) => ended.receive(line),
     async stop() {
       await Promise.all([server.close(), dropIns.stop(), ended.stop(), unplugged.stop()]);
-      if (await isBeingRemoved()) await setDeadline(options.cniSocket, graceMs.afterRemoval);
+      const next = await successor();
+      // A tool that replaces the DaemonSet creates it again within moments.
+      if (next === 'uninstalled') await setDeadline(options.cniSocket, graceMs.afterRemoval);
+      if (next !== 'unselected') return;
+      await leaveLists(new ConfFolder(options.cniConfDirectory), dirname(options.cniSocket));
+      log.info('Subnetes no longer runs on this node: the container runtime stops calling it');
     },
   };
 }

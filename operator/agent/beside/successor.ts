@@ -1,0 +1,34 @@
+/** Whether another agent will follow a stopping one. If none does, no pod may wait for it. */
+import { type LabelSelector, systemNamespace } from '../../../src/api/index.ts';
+import { daemonSets, nodes } from '../../../src/kube/built-in.ts';
+import { type KubeClient, KubeError } from '../../../src/kube/index.ts';
+import type { DaemonSetObject } from '../../../src/kube/objects.ts';
+import { selects } from '../../../src/model/kubernetes/selector.ts';
+
+/** `unselected`: the agents' DaemonSet leaves this node out. `uninstalled`: there is no such DaemonSet. */
+export type Successor = 'expected' | 'unselected' | 'uninstalled' | 'unknown';
+
+/** Milliseconds for the API server's answers. A stopping agent has ten seconds in all. */
+const ANSWER_MS = 3_000;
+
+/** Asks the API server, because the agent's watches may be behind the kubelet's. The NetworkConfig gets a new selector after the DaemonSet. */
+export async function successorOn(client: Pick<KubeClient, 'get'>, node: string): Promise<Successor> {
+  const options = { deadlineMs: ANSWER_MS, signal: AbortSignal.timeout(ANSWER_MS) };
+  const [agents, own] = await Promise.allSettled([
+    client.get<DaemonSetObject>(daemonSets, { namespace: systemNamespace, name: 'agent' }, options),
+    client.get(nodes, { name: node }, options),
+  ]);
+  if (agents.status === 'rejected') return isGone(agents.reason) ? 'uninstalled' : 'unknown';
+  if (agents.value.metadata.deletionTimestamp !== undefined) return 'uninstalled';
+  if (own.status === 'rejected') return 'unknown';
+  return runsOn(agents.value, own.value.metadata.labels ?? {}) ? 'expected' : 'unselected';
+}
+
+/** `helm uninstall` deletes the agent's permissions along with its DaemonSet. */
+const isGone = (error: unknown): boolean => error instanceof KubeError && [401, 403, 404].includes(error.status);
+
+function runsOn({ spec }: DaemonSetObject, labels: Readonly<Record<string, string>>): boolean {
+  const { affinity, nodeSelector: matchLabels } = spec.template.spec;
+  const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [{}];
+  return terms.some(({ matchExpressions }) => selects({ matchLabels, matchExpressions } as LabelSelector, labels));
+}
