@@ -25,6 +25,8 @@ const RELEASED_MS = 3_000;
 const NEW_GROUP_MS = 10_000;
 /** A group of one has no BFD, so nothing shows the standby's return. Kubernetes marks a dead node NotReady well within this time. */
 const LEFT_OUT_MS = 90_000;
+/** Each failed attempt stops the traffic, while waiting costs little: without a witness, only the controller can fail over. */
+const backoff = { factor: 4, longestMs: 3_600_000 } as const;
 
 /** A kind whose objects have an OVN group. */
 interface GroupKind {
@@ -65,17 +67,34 @@ function groupOf(world: World<Inputs>, groups: GroupKind, name: string): Group {
 interface TimedGroup extends Group {
   readonly membersSince: number;
   readonly stateSince: number;
+  /** The last time that the standby was left out. */
+  readonly absence?: Absence | undefined;
+}
+
+interface Absence {
+  readonly standby: string;
+  readonly since: number;
+  readonly lengthMs: number;
 }
 
 const timed = (group: Group, before: TimedGroup | undefined): TimedGroup => ({
   ...group,
   membersSince: before && equal(before.members, group.members) ? before.membersSince : performance.now(),
   stateSince: before?.state === group.state ? before.stateSince : performance.now(),
+  absence: group.state === 'replaced' ? undefined : before?.absence,
 });
 
-function dueTime({ state, membersSince, stateSince }: TimedGroup): number {
+/** A standby that is silent again soon after its return stays out for longer. */
+function nextAbsence(standby: string, last: Absence | undefined): Absence {
+  const since = performance.now();
+  const isRepeated = last?.standby === standby && since < last.since + last.lengthMs + LEFT_OUT_MS;
+  const lengthMs = isRepeated ? Math.min(last.lengthMs * backoff.factor, backoff.longestMs) : LEFT_OUT_MS;
+  return { standby, since, lengthMs };
+}
+
+function dueTime({ state, membersSince, stateSince, absence }: TimedGroup): number {
   if (state === 'released') return Math.max(stateSince + RELEASED_MS, membersSince + NEW_GROUP_MS);
-  return state === 'reduced' ? stateSince + LEFT_OUT_MS : stateSince;
+  return state === 'reduced' ? stateSince + (absence?.lengthMs ?? LEFT_OUT_MS) : stateSince;
 }
 
 /** The nodes that have a port behind a group's routers. They are read on demand, because a replica would grow with Gateways times nodes. */
@@ -105,9 +124,10 @@ export function silentStandbysStage(context: StageContext, southbound: OvsdbClie
       ask: (world, name) => groupOf(world, groups, name),
       calls: () => true,
       async act(name, group) {
-        known.set(name, timed(group, known.get(name)));
+        const present = timed(group, known.get(name));
+        known.set(name, present);
         if (group.state === 'normal') return false;
-        const waitMs = dueTime(known.get(name)!) - performance.now();
+        const waitMs = dueTime(present) - performance.now();
         if (waitMs > 0) return stage.again(groups.kind, name, Math.ceil(waitMs));
         if (group.state !== 'released') return line.remove('SilentStandby', groups.portName(name));
         const witnesses = await witnessesOf(southbound, store.world, groups.groupName(name));
@@ -116,7 +136,14 @@ export function silentStandbysStage(context: StageContext, southbound: OvsdbClie
         if (witnesses.some((node) => !group.members.includes(node)))
           return stage.again(groups.kind, name, NEW_GROUP_MS);
         const [active = '', standby = ''] = group.members;
-        log.warn('a standby node does not answer BFD, and is left out for now', { kind: groups.kind, name, standby });
+        const absence = nextAbsence(standby, present.absence);
+        known.set(name, { ...present, absence });
+        log.warn('a standby node does not answer BFD, and is left out for now', {
+          kind: groups.kind,
+          name,
+          standby,
+          seconds: absence.lengthMs / 1000,
+        });
         return line.put('SilentStandby', groups.portName(name), { active, standby });
       },
     };

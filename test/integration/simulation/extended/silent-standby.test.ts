@@ -33,6 +33,29 @@ describe('a silent standby node', function () {
       assertLaw(fabric, []);
     }));
 
+  it('is tried ever more rarely while it stays silent', () =>
+    withoutStandby(async (fabric, restore) => {
+      // With cut tunnels, the probes would soon have the node replaced.
+      restore();
+      fabric.overlay.withoutBfd.add(fabric.cluster.nodes[1]!);
+      const minutes: number[] = [];
+      for (let seconds = 0, wasOut = true; seconds < 600; seconds += 5) {
+        const isOut = groupSizes(fabric).every((size) => size === 1);
+        if (wasOut && !isOut) minutes.push(Math.floor(seconds / 60));
+        wasOut = isOut;
+        await fabric.cluster.time.sleep(5_000);
+      }
+      assert.deepEqual(minutes, [1, 7]);
+    }));
+
+  it('takes over while it is left out, if the active node becomes NotReady', () =>
+    withoutStandby(async (fabric, restore) => {
+      restore();
+      fabric.put('Node', 'n1', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } });
+      await fabric.cluster.time.sleep(15_000);
+      assert.equal(fabric.cluster.api.all('Gateway').get('vlan')?.status.activeNode, 'n2');
+    }));
+
   it('is replaced when its Node is NotReady, and returns as soon as that is Ready', () =>
     withoutStandby(async (fabric, restore) => {
       for (const status of ['Unknown', 'True']) {

@@ -8,6 +8,8 @@ import { fateOfPacket } from '../wireguard.ts';
 export class Overlay {
   /** Nodes whose tunnel packets are dropped. */
   readonly cut = new Set<Node>();
+  /** Nodes that answer no BFD, although no other check finds a fault. */
+  readonly withoutBfd = new Set<Node>();
   /** Nodes whose ovs-vswitchd hangs. It forwards nothing, and the states of its BFD sessions stay as they were. */
   readonly hung = new Set<Node>();
   /** The nodes with a port behind the routers (`HA_Chassis_Group.ref_chassis`). */
@@ -51,7 +53,10 @@ export class Overlay {
       if (!this.hung.has(node))
         this.#bfdUp.set(
           node,
-          nodes.filter((other) => other !== node && this.connects(node, other)),
+          nodes.filter(
+            (other) =>
+              other !== node && this.connects(node, other) && !this.withoutBfd.has(node) && !this.withoutBfd.has(other),
+          ),
         );
     const ports = [...northbound.rows('Logical_Router_Port').values()].flatMap(({ name, ha_chassis_group: uuid }) => {
       const group = northbound.rows('HA_Chassis_Group').get(String(uuid));
