@@ -30,11 +30,16 @@ const unnumberedNodes: Derivation<Inputs, readonly string[]> = {
   },
 };
 
+/** The finding if a Vpc's node link has no number. */
+export function missingNodeLink(world: World<Inputs>, vpc: string): Finding | undefined {
+  if (!world.derive(hasNodeLink, vpc) || world.derive(nodeLinkNumber, vpc) !== undefined) return undefined;
+  return noNumber("the pods of this Vpc lack cluster DNS, the kubelet's probes and egress through the nodes");
+}
+
 /** The finding if a link that a Vpc needs has no number. */
 export function missingVpcLink(world: World<Inputs>, vpc: string): Finding | undefined {
-  if (world.derive(hasNodeLink, vpc) && world.derive(nodeLinkNumber, vpc) === undefined)
-    return noNumber("the pods of this Vpc lack cluster DNS, the kubelet's probes and egress through the nodes");
-  if (!world.derive(hasServiceLink, vpc)) return undefined;
+  const ofNodeLink = missingNodeLink(world, vpc);
+  if (ofNodeLink || !world.derive(hasServiceLink, vpc)) return ofNodeLink;
   if (world.derive(nodeLinkNumber, serviceLinkName(vpc)) === undefined)
     return noNumber('the nodes do not reach the Services that this Vpc lists, or its migrating machines');
   const unserved = world.derive(unnumberedNodes, '').find((node) => nodesOnLink(world, vpc)?.includes(node) ?? true);

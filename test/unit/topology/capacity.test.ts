@@ -77,6 +77,12 @@ describe('the numbers of links', () => {
     }
   });
 
+  it('are missed by a Subnet that leaves through the nodes', () => {
+    const leaving = subnet('out', 'late', ['10.1.0.0/24'], { egress: { mode: 'Distributed' } });
+    const store = storeOf([config(), ...numbered(4096), vpc('late'), leaving]);
+    assert.match(says(store, 'Subnet/out'), /^False LimitReached: All 4,096 numbers/);
+  });
+
   it('are not missed by an attached Vpc that needs no link', () => {
     assert.equal(says(storeOf([config(), ...numbered(4096), vpc('late', { nodeAttachment: {} })]), 'Vpc/late'), fine);
   });
