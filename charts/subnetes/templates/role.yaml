@@ -64,7 +64,7 @@
 {{- $key := splitList "=" . | first }}
 {{- $matches := and (hasKey $labels $key) (has . (list $key (printf "%s=%s" $key (get $labels $key)))) }}
 {{- if and (hasKey $hasAgent $node.metadata.name) (not $matches) }}
-{{- fail (printf "the selector leaves out node %s, where Subnetes runs: add the labels there, install, and then remove the labels, so that the agent can withdraw" $node.metadata.name) }}
+{{- fail (printf "the selector leaves out node %s, where Subnetes runs: add the labels there, and upgrade. Then remove the labels, and clean up with subnetes uninstall --node" $node.metadata.name) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -6168,7 +6168,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Interface
           type: string
-          jsonPath: .spec.interface
+          jsonPath: ..['status','spec'].interface
           priority: 1
         - name: MAC
           type: string
@@ -6644,6 +6644,10 @@ spec:
                   type: string
                   description: The uid of the pod that holds the addresses now.
                   maxLength: 64
+                interface:
+                  type: string
+                  description: For a virtual IP, the names of the selected pods' interfaces in the Subnet, separated by commas. kubectl get shows them instead of spec.interface. Other IPs lack this field.
+                  maxLength: 256
                 pod:
                   type: string
                   description: If the addresses belong to a virtual machine, this field names the pod that runs the machine. Otherwise the field is absent.

@@ -2024,6 +2024,10 @@ export interface IPStatus {
    */
   readonly uid?: string;
   /**
+   * For a virtual IP, the names of the selected pods' interfaces in the Subnet, separated by commas. kubectl get shows them instead of spec.interface. Other IPs lack this field.
+   */
+  readonly interface?: string;
+  /**
    * If the addresses belong to a virtual machine, this field names the pod that runs the machine. Otherwise the field is absent.
    */
   readonly pod?: string;

@@ -124,6 +124,15 @@ export function virtualReady(world: World<Inputs>, key: string, { spec }: IPFact
   return { status: 'True', reason: 'Reserved', message };
 }
 
+/** So many names of interfaces fit into `status.interface`. */
+const MOST_NAMES = 16;
+
+/** `status.interface`. It is empty and not absent without candidates, because `kubectl get` would then show the default of `spec.interface`. */
+export function virtualInterfaces(world: World<Inputs>, key: string): string {
+  const names = new Set(world.derive(candidatesOf, key).map((each) => world.get('IP', each)!.spec.interface));
+  return [...names].sort().slice(0, MOST_NAMES).join(',');
+}
+
 function whyUnheld(world: World<Inputs>, key: string, subnet: string): string {
   const candidates = world.derive(candidatesOf, key);
   if (candidates.length === 0) return `No pod of this namespace in Subnet ${subnet} matches spec.virtual.podSelector.`;

@@ -187,6 +187,19 @@ describe('kubectl', function () {
     assert.match(row ?? '', /^db-0 +web +10\.1\.0\.10 +Pod +db-0 +n1 +Unknown +Pending +\d+s$/);
   });
 
+  it("prints the interface in an IP's status, which a virtual IP has, instead of that in its spec", async () => {
+    for (const [name, shown] of [
+      ['net1', 'net1'],
+      ['', undefined],
+      [null, 'eth0'],
+    ]) {
+      const patch = JSON.stringify({ status: { interface: name } });
+      await api.kubectl(['patch', 'vaddr/db-0', '--subresource=status', '--type=merge', '-p', patch]);
+      const [, row = ''] = await get('vaddr', 'db-0', '-o', 'wide');
+      assert.equal(/\b(eth0|net1)\b/.exec(row)?.[0], shown);
+    }
+  });
+
   it('prints the columns of the other kinds', async () => {
     assert.match((await get('vpc'))[0] ?? '', /^NAME +SUBNETS +NODES +READY +REASON +AGE$/);
     assert.match((await get('vnode'))[0] ?? '', /^NAME +TUNNEL +PORTS +OVS +OVN +READY +REASON +AGE$/);

@@ -107,6 +107,7 @@ reports:
       mac: 0a:58:0a:01:00:64
       mtu: 1400
       port: t.vip
+      interface: eth0
   IP/t/public:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs

@@ -103,6 +103,7 @@ reports:
         - address: 10.1.0.100
           pod: b
           node: n1
+      interface: eth0
   IP/u/db:
     Accepted: True Accepted
     ResolvedRefs: "False RefNotPermitted: Subnet web does not permit virtual IPs in namespace u. Ask the network admin to select the namespace in spec.virtualIPs.namespaceSelector of the Subnet."
@@ -111,6 +112,7 @@ reports:
     Stalled: "True RefNotPermitted: Subnet web does not permit virtual IPs in namespace u. Ask the network admin to select the namespace in spec.virtualIPs.namespaceSelector of the Subnet."
     status:
       port: u.db
+      interface: eth0
   IP/t/a-x:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
