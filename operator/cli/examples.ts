@@ -10,7 +10,7 @@ const examples: Readonly<Record<string, readonly string[]>> = {
     'install --from-flannel',
   ],
   move: ['move', "move n1 --restart-with 'ssh $NODE sudo reboot'", 'move n1 --back'],
-  uninstall: ['uninstall --yes'],
+  uninstall: ['uninstall --yes', 'uninstall --node n2,n3'],
   status: ['status --wait --timeout 2m'],
   lint: ['lint manifests/ --strict'],
   plan: ['plan subnet.yaml', 'plan new/ --against old/ --prune', 'plan policy.yaml --watch 5m'],

@@ -224,7 +224,15 @@ command('move', 'move one node from Flannel to Subnetes: drain it, wait for its 
 
 command('uninstall', 'ask for confirmation, then remove Subnetes from the cluster, its nodes and the OVN databases')
   .option('--yes', 'do not ask for confirmation')
-  .option('--force', 'beside another network plugin, uninstall even if pods have interfaces through Multus')
+  .option(
+    '--node <names>',
+    'beside another network plugin, clean only these nodes, which have lost their labels',
+    (text, earlier: readonly string[] = []) => [...earlier, ...list(text)],
+  )
+  .option(
+    '--force',
+    'beside another network plugin, go on even if pods have interfaces through Multus, or if --node names a node with a database',
+  )
   .option('--image <name>', 'image of controller and agent (default: the installed one)')
   .option('--cni-bin-dir <folder>', "the container runtime's folder of CNI plugins (default: the installed one)")
   .option(

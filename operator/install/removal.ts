@@ -19,7 +19,7 @@ import {
 } from './programs.ts';
 import { dropInFolderAnnotation, roleGuardName, roleGuardTypes } from './role-guard.ts';
 import { adaptedToRole, priorityClass, priorityClasses } from './secondary-pods.ts';
-import { type InstallSettings, installs } from './settings.ts';
+import { type InstallSettings, installs, isBundled } from './settings.ts';
 
 /** Name of all objects of the uninstallation. */
 export const removalName = 'uninstall';
@@ -50,17 +50,37 @@ export function removal(
   down: readonly string[] = [],
 ): readonly Manifest[] {
   if (installs(settings, 'criticalPods')) return objects(settings, down);
-  // A node's cleaner starts while the agent still runs. Without requests, it also fits on a full node.
-  const withoutRequests = { ...settings, agent: { resources: settings.jobs?.resources ?? {} } };
   return [
     priorityClass(priorityClasses.removal),
-    ...objects(withoutRequests, down).map((each) => adaptedToRole(each, settings, priorityClasses.removal)),
+    ...objects(withoutRequests(settings), down).map((each) => adaptedToRole(each, settings, priorityClasses.removal)),
   ];
 }
 
-function objects(settings: InstallSettings, down: readonly string[]): readonly Manifest[] {
+/** A node's cleaner starts while the agent still runs. Without requests, it also fits on a full node. */
+const withoutRequests = (settings: InstallSettings): InstallSettings => ({
+  ...settings,
+  agent: { resources: settings.jobs?.resources ?? {} },
+});
+
+/** The DaemonSet alone, for nodes on which all our pods have ended. It waits for no confirmation, and so needs no permissions. */
+export function formerNodeRemoval(settings: InstallSettings): Manifest {
+  const pod = nodePod(withoutRequests(settings), isBundled(settings.ovn) ? ['--without-ovs'] : []);
+  const withoutAccount = { ...pod, serviceAccountName: 'default', automountServiceAccountToken: false };
+  return adaptedToRole(cleaners(settings, withoutAccount), settings, priorityClasses.removal);
+}
+
+const annotationsOf = (settings: InstallSettings): object => ({
+  [dropInFolderAnnotation]: pathsOf(settings).configurations,
+});
+
+function cleaners(settings: InstallSettings, pod: object): Manifest {
   const { labels } = metadata;
-  const annotations = { [dropInFolderAnnotation]: pathsOf(settings).configurations };
+  const template = { metadata: { labels, annotations: annotationsOf(settings) }, spec: pod };
+  return { apiVersion: 'apps/v1', kind: 'DaemonSet', metadata, spec: { selector: { matchLabels: labels }, template } };
+}
+
+function objects(settings: InstallSettings, down: readonly string[]): readonly Manifest[] {
+  const annotations = annotationsOf(settings);
   const subjects = [{ kind: 'ServiceAccount', name: removalName, namespace: systemNamespace }];
   const roleRef = { apiGroup: 'rbac.authorization.k8s.io' };
   const rbac = 'rbac.authorization.k8s.io/v1';
@@ -82,15 +102,7 @@ function objects(settings: InstallSettings, down: readonly string[]): readonly M
       subjects,
       roleRef: { ...roleRef, kind: 'Role', name: removalName },
     },
-    {
-      apiVersion: 'apps/v1',
-      kind: 'DaemonSet',
-      metadata,
-      spec: {
-        selector: { matchLabels: labels },
-        template: { metadata: { labels, annotations }, spec: nodePod(settings) },
-      },
-    },
+    cleaners(settings, nodePod(settings, [whenConfirmed])),
     {
       apiVersion: 'batch/v1',
       kind: 'Job',
@@ -104,7 +116,7 @@ function objects(settings: InstallSettings, down: readonly string[]): readonly M
   ];
 }
 
-function nodePod(settings: InstallSettings) {
+function nodePod(settings: InstallSettings, flags: readonly string[]) {
   const cleaner = container('uninstall', settings);
   // It tells the Job that the program runs.
   const startupProbe = {
@@ -119,7 +131,7 @@ function nodePod(settings: InstallSettings) {
   return agentPod(
     settings,
     program,
-    ['node', whenConfirmed, ...paths, '--health-port', String(healthPorts.uninstall)],
+    ['node', ...flags, ...paths, '--health-port', String(healthPorts.uninstall)],
     removalName,
   );
 }

@@ -166,7 +166,7 @@ export const nodesAdvice = {
   isLost:
     'the NetworkConfig confines Subnetes to some nodes: repeat their labels in --nodes (Helm: nodes), or write kubernetes.io/os=linux for all nodes',
   leavesOut: (nodes: string): string =>
-    `the selector leaves out ${nodes}, where Subnetes runs: add the labels there, install, and then remove the labels, so that the agent can withdraw`,
+    `the selector leaves out ${nodes}, where Subnetes runs: add the labels there, and upgrade. Then remove the labels, and clean up with subnetes uninstall --node`,
 } as const;
 
 /** The settings of the Lease, with the controller's flag for each and its default. */

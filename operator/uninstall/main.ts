@@ -38,6 +38,11 @@ const { values, positionals } = readFlags('uninstall', {
     },
     // Of "node".
     ...nodeFlags,
+    'without-ovs': {
+      type: 'boolean',
+      default: false,
+      meaning: 'do not wait for Open vSwitch, because it and the agent have been removed from the node',
+    },
     'health-port': {
       type: 'string',
       value: 'PORT',
@@ -82,7 +87,7 @@ async function cleanNode(): Promise<void> {
   await removeFromNode(
     {
       node: values.node ?? process.env.NODE_NAME ?? '',
-      ovs: values.ovs,
+      ovs: values['without-ovs'] ? undefined : values.ovs,
       cniConfDirectory: values['cni-conf-dir'],
       cniBinDirectory: values['cni-bin-dir'],
       stateDirectory: values['state-dir'],

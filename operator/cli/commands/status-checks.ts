@@ -6,7 +6,7 @@ import type { InstallSettings } from '../../install/settings.ts';
 import { type Api, unlessForbidden } from '../cluster/api.ts';
 import { type ClusterDns, clusterDns, dnsAdvice, missingImportZone } from '../cluster/cluster-dns.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
-import { formerNodesWarning } from '../install/secondary/selected-nodes.ts';
+import { formerNodes, formerNodesWarning } from '../install/secondary/selected-nodes.ts';
 import { marked } from '../report.ts';
 import {
   countServices,
@@ -102,7 +102,7 @@ const nodesCheck: StatusCheck<{
   kinds: ['NodeNetwork'],
   read: async ({ settings, nodes, allNodes, all }) => ({
     selectedNodes: settings.nodes && `${nodes.length} of ${allNodes.length}, with the labels ${settings.nodes}`,
-    formerNodes: formerNodesWarning(allNodes, all('NodeNetwork')),
+    formerNodes: formerNodesWarning(formerNodes(allNodes, all('NodeNetwork'))),
   }),
   lines: ({ selectedNodes, formerNodes }) => [
     ...(selectedNodes ? [marked('ok', `nodes: ${selectedNodes}`)] : []),

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import packageFile from '../../../package.json' with { type: 'json' };
-import { systemNamespace } from '../../../src/api/index.ts';
+import { kinds, type NodeNetwork, systemNamespace } from '../../../src/api/index.ts';
 import { configMaps, namespaces, pods, secrets } from '../../../src/kube/built-in.ts';
 import type { PodObject } from '../../../src/kube/objects.ts';
 import { dpdkProgram } from '../../../src/model/dpdk.ts';
@@ -59,9 +59,10 @@ import { refuseWrongResources } from './resources.ts';
 import { installedRole, refuseForRole, refuseUnknownRanges, withRole } from './role.ts';
 import { Rollouts } from './rollouts.ts';
 import { testAttachedPods } from './secondary/attachment-test.ts';
+import { cleanFormerNodes, leftOutFindings } from './secondary/former-nodes.ts';
 import { planBesideNeighbour } from './secondary/neighbour.ts';
 import { roomFindings } from './secondary/room.ts';
-import { leftOutFindings, withSelectedNodes } from './secondary/selected-nodes.ts';
+import { formerNodes, formerNodesWarning, leftOutNodes, withSelectedNodes } from './secondary/selected-nodes.ts';
 import { surveyNodes } from './secondary/survey.ts';
 import { deleteUninstallation } from './uninstallation-objects.ts';
 import { merged, refuseWrongLease, settingsOfFile, settingsOfFlags, type ValueFlags } from './values.ts';
@@ -131,6 +132,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     refuseWrongResources(settings);
     api.retries.advice = checksumAdvice(facts.nodes, settings);
     const reported = await reportedOvn(api);
+    const others = await checkOtherPods(api, facts, settings);
     const findings = [
       supported,
       ...(flannel?.findings ?? []),
@@ -139,7 +141,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
       ...talosFindings(facts.nodes, rangesOf(facts, settings).joinCidrs),
       ...settingsFindings(facts, settings),
       ...placementFindings(facts.nodes, settings),
-      ...(await otherPodFindings(api, facts, settings)),
+      ...others.findings,
       ...datapathFindings(facts.nodes, settings),
       ...ovnReleaseFindings(installed, settings, reported),
       ...ovnFaultFindings(settings, reported),
@@ -159,7 +161,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     for (const { level, message } of survey?.findings ?? []) progress(level, message);
     findings.push(...(survey?.findings ?? []));
     refuseFailures(findings, flags);
-    await apply(api, survey?.settings ?? settings, { flags, findings, facts }, signal);
+    await apply(api, survey?.settings ?? settings, { flags, findings, facts, leaving: others.leaving }, signal);
   } finally {
     api.close();
   }
@@ -178,6 +180,8 @@ interface Plan {
   readonly flags: InstallFlags;
   readonly findings: readonly Finding[];
   readonly facts: ClusterFacts;
+  /** The nodes to clean, because a new selector leaves them out. */
+  readonly leaving: readonly NodeObject[];
 }
 
 async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: AbortSignal): Promise<void> {
@@ -219,6 +223,9 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
     );
     return apply(api, merged(settings, { cni: { binDir: outcome.pluginFolder } }), plan, signal);
   }
+  await cleanFormerNodes(api, settings, plan.leaving, patience);
+  const uncleaned = formerNodesWarning(formerNodes(nodes, await api.listAll<NodeNetwork>(kinds.NodeNetwork)));
+  if (uncleaned !== undefined) progress('warning', uncleaned);
   const ownsNetwork = installs(settings, 'mainInterface');
   const routes = ownsNetwork ? await leftoverRoutes(api, rangesOf(facts, settings).podCidrs) : undefined;
   if (routes !== undefined) progress('warning', routes);
@@ -347,14 +354,18 @@ const fitted = (settings: InstallSettings, nodes: readonly NodeObject[]): Instal
   merged(withDatabaseTolerations(settings, nodes), { controller: { replicas: controllerReplicas(nodes, settings) } });
 
 /** The checks that protect the pods of a cluster that does not depend on Subnetes. */
-async function otherPodFindings(
+async function checkOtherPods(
   api: Api,
   { nodes }: ClusterFacts,
   settings: InstallSettings,
-): Promise<readonly Finding[]> {
-  if (installs(settings, 'criticalPods')) return [];
+): Promise<Pick<Plan, 'findings' | 'leaving'>> {
+  if (installs(settings, 'criticalPods')) return { findings: [], leaving: [] };
   const all = await api.listAll<PodObject>(pods);
-  return [...leftOutFindings(nodes, all), ...roomFindings(nodes, all, settings)];
+  const leftOut = leftOutNodes(nodes, all);
+  const ofLeftOut = await leftOutFindings(api, leftOut);
+  // --force installs despite an error, but must not delete what a node still needs.
+  const leaving = ofLeftOut.some(({ level }) => level === 'error') ? [] : leftOut.filter((node) => !isDown(node));
+  return { findings: [...ofLeftOut, ...roomFindings(nodes, all, settings)], leaving };
 }
 
 async function helmFindings(api: Api): Promise<readonly Finding[]> {

@@ -16,7 +16,7 @@ import { selectorText } from '../../ovn/databases/selector.ts';
 import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
-import { isOwn, nodeNames } from '../cluster/node-states.ts';
+import { isDown, isOwn, nodeNames } from '../cluster/node-states.ts';
 import { installedNodeSelector, listNodes } from '../cluster/own-nodes.ts';
 import { Retries } from '../cluster/retries.ts';
 import { UsageError } from '../errors.ts';
@@ -29,14 +29,17 @@ import { settingsInForce } from './installed-settings.ts';
 import { removeBundledOvn } from './ovn-removal.ts';
 import { installedRole, withRole } from './role.ts';
 import { listAttachedPods } from './secondary/attached-pods.ts';
-import { formerNodesWarning } from './secondary/selected-nodes.ts';
+import { cleanFormerNodes, namedFormerNodes, neededDatabases } from './secondary/former-nodes.ts';
+import { formerNodes } from './secondary/selected-nodes.ts';
 import { deleteNamespace, namespaceObject } from './system-namespace.ts';
 import { leftByJob } from './uninstall-outcome.ts';
+import { isUninstalling } from './uninstallation-objects.ts';
 import { merged, settingsOfFlags, type ValueFlags } from './values.ts';
 
 /** The flags of `subnetes uninstall`. */
 export interface UninstallFlags extends ClusterFlags, ValueFlags {
   readonly force?: boolean;
+  readonly node?: readonly string[];
   readonly yes?: boolean;
   readonly timeout: number;
   readonly output: Format;
@@ -66,20 +69,19 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
     );
     const ownsNetwork = installs(settings, 'mainInterface');
     const all = await listNodes(api, settings);
-    const former = formerNodesWarning(all, await api.listAll<NodeNetwork>(kinds.NodeNetwork));
-    if (former !== undefined) progress('warning', former);
+    if (flags.node)
+      return await uninstallFrom(api, namedFormerNodes(all, flags.node, settings), settings, flags, signal);
     const allAreForeign = all.length > 0 && !all.some(isOwn);
     const victims = allAreForeign
       ? 'no pod'
       : all.every(isOwn)
         ? 'every pod'
         : 'every pod that is not on a foreign node';
-    await confirm(
-      api,
-      flags,
-      ownsNetwork ? `${victims} loses its network` : await listAttachedPods(api, flags.force),
-      signal,
-    );
+    const effect = ownsNetwork ? `${victims} loses its network` : await listAttachedPods(api, flags.force);
+    if (flags.yes !== true)
+      await confirm(`This deletes ${await objectCounts(api)} on ${api.server}, and ${effect}.`, signal);
+    // A Job that is under way needs its DaemonSet, and has come after this step.
+    if (!(await isUninstalling(api))) await cleanAllFormerNodes(api, all, settings, flags, signal);
     await (allAreForeign ? removeOwnObjects(api, settings) : cleanUp(api, settings, flags.timeout * 1000, signal));
     await removeTheRest(api, settings, signal);
     const hasFlannel = ownsNetwork && (await releaseFlannel(api, { seconds: flags.timeout, signal }));
@@ -100,6 +102,54 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
   }
 }
 
+/** `--node`: the installation goes on running on the other nodes. */
+async function uninstallFrom(
+  api: Api,
+  nodes: readonly NodeObject[],
+  settings: InstallSettings,
+  flags: UninstallFlags,
+  signal: AbortSignal,
+): Promise<void> {
+  const names = nodes.map(({ metadata }) => metadata.name);
+  if (await isUninstalling(api))
+    throw new UsageError(
+      'nothing was changed: Subnetes is being removed from the whole cluster. Finish that without --node',
+    );
+  const needed = flags.force === true ? undefined : await neededDatabases(api, nodes);
+  if (needed !== undefined) throw new UsageError(`nothing was changed: ${needed}; --force deletes their files`);
+  const effect = await listAttachedPods(api, flags.force, names);
+  if (flags.yes !== true) await confirm(`This cleans ${nodeNames(nodes)} of ${api.server}, and ${effect}.`, signal);
+  await cleanFormerNodes(api, settings, nodes, { seconds: flags.timeout, signal });
+  result(flags.output, { removed: true, nodes: names }, `Subnetes is uninstalled from ${nodeNames(nodes)}.`);
+}
+
+/** As with our own nodes, one that can't be cleaned does not stop the uninstallation. */
+async function cleanAllFormerNodes(
+  api: Api,
+  all: readonly NodeObject[],
+  settings: InstallSettings,
+  { timeout }: UninstallFlags,
+  signal: AbortSignal,
+): Promise<void> {
+  const former = formerNodes(all, await api.listAll<NodeNetwork>(kinds.NodeNetwork));
+  const down = former.filter(isDown);
+  if (down.length > 0) progress('warning', `no answer from ${nodeNames(down)}, where unused files of Subnetes stay`);
+  try {
+    await cleanFormerNodes(
+      api,
+      settings,
+      former.filter((node) => !isDown(node)),
+      { seconds: timeout, signal },
+    );
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    progress(
+      'warning',
+      `${nodeNames(former)} could not be cleaned in time, so unused files of Subnetes may stay there`,
+    );
+  }
+}
+
 /** After `helm uninstall`, only the NetworkConfig still says to which nodes the installation was confined. */
 async function nodesInConfig(api: Api): Promise<InstallSettings> {
   const nodes = selectorText((await installedNodeSelector(api))?.matchExpressions ?? []);
@@ -117,12 +167,14 @@ async function warnOfMultus(api: Api): Promise<void> {
     );
 }
 
-async function confirm(api: Api, { yes }: UninstallFlags, effect: string, signal: AbortSignal): Promise<void> {
-  if (yes === true) return;
+async function objectCounts(api: Api): Promise<string> {
   const [vpcs = 0, subnets = 0, ips = 0] = await Promise.all(
     [kinds.Vpc, kinds.Subnet, kinds.IP].map(async (type) => (await api.listAll(type)).length),
   );
-  const loss = `This deletes ${counted(vpcs, 'Vpc')}, ${counted(subnets, 'Subnet')} and ${counted(ips, 'IP')} on ${api.server}, and ${effect}.`;
+  return `${counted(vpcs, 'Vpc')}, ${counted(subnets, 'Subnet')} and ${counted(ips, 'IP')}`;
+}
+
+async function confirm(loss: string, signal: AbortSignal): Promise<void> {
   if (!process.stdin.isTTY) throw new UsageError(`${loss}\nNothing was changed: confirm with --yes`);
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   try {

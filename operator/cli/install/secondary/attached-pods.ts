@@ -9,12 +9,14 @@ import { progress } from '../../report.ts';
 
 const MAX_LISTED_PODS = 50;
 
-/**
- * Prints the pods that have interfaces of Subnetes.
- * @returns the end of the sentence that asks for confirmation
- * @throws UsageError for pods that could not be deleted afterwards
- */
-export async function listAttachedPods(api: Pick<Api, 'listAll'>, force?: boolean): Promise<string> {
+/** Pods as `namespace/name`. */
+interface AttachedPods {
+  readonly interfaces: ReadonlyMap<string, readonly string[]>;
+  readonly ofMultus: ReadonlySet<string>;
+}
+
+/** The pods that have interfaces of Subnetes, on all nodes or on the named ones. */
+export async function attachedPods(api: Pick<Api, 'listAll'>, nodes?: readonly string[]): Promise<AttachedPods> {
   const onRequest = (await api.listAll<NetworkAttachment>(kinds.NetworkAttachment))
     .filter(({ spec }) => spec.provision === 'OnRequest')
     .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
@@ -23,11 +25,27 @@ export async function listAttachedPods(api: Pick<Api, 'listAll'>, force?: boolea
   for (const ip of await api.listAll<IP>(kinds.IP)) {
     const { metadata, spec, status } = ip;
     const pod = spec.target?.kind === 'Pod' ? spec.target.name : status?.pod;
-    if (!pod || !spec.interface || spec.floating || !(status?.node ?? spec.node) || isReserved(ip)) continue;
+    const node = status?.node ?? spec.node;
+    if (!pod || !spec.interface || spec.floating || !node || isReserved(ip)) continue;
+    if (nodes && !nodes.includes(node)) continue;
     const key = `${metadata.namespace}/${pod}`;
     interfaces.set(key, [...(interfaces.get(key) ?? []), spec.interface]);
     if (onRequest.includes(`${metadata.namespace}/${attachmentIn(ip)?.name}`)) ofMultus.add(key);
   }
+  return { interfaces, ofMultus };
+}
+
+/**
+ * Prints these pods.
+ * @returns the end of the sentence that asks for confirmation
+ * @throws UsageError for pods that could not be deleted afterwards
+ */
+export async function listAttachedPods(
+  api: Pick<Api, 'listAll'>,
+  force?: boolean,
+  nodes?: readonly string[],
+): Promise<string> {
+  const { interfaces, ofMultus } = await attachedPods(api, nodes);
   const lines = [...interfaces].map(([pod, names]) => `pod ${pod} loses ${names.join(', ')}`).sort();
   for (const line of lines.slice(0, MAX_LISTED_PODS)) progress('warning', line);
   if (lines.length > MAX_LISTED_PODS) progress('warning', '"kubectl get ips.subnetes.io -A" lists the other pods');

@@ -7,7 +7,6 @@ import type { ClusterFacts, NodeObject } from '../../cluster/cluster-facts.ts';
 import { isOwn, nodeNames } from '../../cluster/node-states.ts';
 import { withUnselectedAsForeign } from '../../cluster/own-nodes.ts';
 import { UsageError } from '../../errors.ts';
-import { error, type Finding } from '../preflight.ts';
 
 /** The cluster, with the nodes outside the selector as foreign ones. @throws UsageError if the selector is lost, or selects no node */
 export function withSelectedNodes(facts: ClusterFacts, settings: InstallSettings): ClusterFacts {
@@ -23,21 +22,24 @@ export function withSelectedNodes(facts: ClusterFacts, settings: InstallSettings
   return { ...facts, nodes };
 }
 
-/** An agent that a new selector stops may still see the old selector, and would leave pods waiting for it. */
-export function leftOutFindings(nodes: readonly NodeObject[], pods: readonly PodObject[]): readonly Finding[] {
+/** The nodes whose agent a new selector will stop. */
+export function leftOutNodes(nodes: readonly NodeObject[], pods: readonly PodObject[]): readonly NodeObject[] {
   const agents = pods.filter(
     ({ metadata: { namespace, labels, deletionTimestamp } }) =>
       namespace === systemNamespace && labels?.[componentLabel] === 'agent' && deletionTimestamp === undefined,
   );
   const served = new Set(agents.map(({ spec }) => spec.nodeName));
-  const leftOut = nodes.filter((node) => !isOwn(node) && served.has(node.metadata.name));
-  return leftOut.length === 0 ? [] : [error('nodes', nodesAdvice.leavesOut(nodeNames(leftOut)))];
+  return nodes.filter((node) => !isOwn(node) && served.has(node.metadata.name));
 }
 
-/** A warning about the nodes on which an agent has run, and which the uninstallation would not clean. */
-export function formerNodesWarning(nodes: readonly NodeObject[], networks: readonly NodeNetwork[]): string | undefined {
+/** The foreign nodes on which an agent has run, and which have not been cleaned since. */
+export function formerNodes(nodes: readonly NodeObject[], networks: readonly NodeNetwork[]): readonly NodeObject[] {
   const reported = new Set(networks.flatMap(({ metadata, status }) => (status?.dropIn ? metadata.name : [])));
-  const former = nodes.filter((node) => !isOwn(node) && reported.has(node.metadata.name));
+  return nodes.filter((node) => !isOwn(node) && reported.has(node.metadata.name));
+}
+
+export function formerNodesWarning(former: readonly NodeObject[]): string | undefined {
   if (former.length === 0) return undefined;
-  return `Subnetes no longer runs on ${nodeNames(former)}, and has left unused files and rules there: to have them removed, restore the labels before you uninstall`;
+  const names = former.map(({ metadata }) => metadata.name).join(',');
+  return `Subnetes no longer runs on ${nodeNames(former)}, and has left files and rules there: remove them with "subnetes uninstall --node ${names}"`;
 }

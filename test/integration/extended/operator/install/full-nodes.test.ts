@@ -177,7 +177,7 @@ describe('the secondary role on full nodes', function () {
     );
   });
 
-  it('an upgrade keeps the selector, preempts no pod, and refuses to leave out a node with an agent', async () => {
+  it('an upgrade keeps the selector, preempts no pod, and names a node with an agent that it would leave out', async () => {
     await release('nodes=trial,image.tag=next');
     await eventually(
       'the waiting agents are replaced',

@@ -1,0 +1,143 @@
+/** Cleans the nodes that a secondary installation no longer selects, with the pods of the uninstallation. */
+import { foreignLabel, kinds, systemNamespace } from '../../../../src/api/index.ts';
+import { pods } from '../../../../src/kube/built-in.ts';
+import type { PodObject } from '../../../../src/kube/objects.ts';
+import { some } from '../../../../src/preview/words.ts';
+import { formerNodeCleaners } from '../../../install/former-nodes.ts';
+import { installationLabels, type Manifest } from '../../../install/manifest.ts';
+import { componentLabel } from '../../../install/programs.ts';
+import { priorityClass, priorityClasses } from '../../../install/secondary-pods.ts';
+import { type InstallSettings, installs } from '../../../install/settings.ts';
+import { databases } from '../../../ovn/databases/plan.ts';
+import { clusterId } from '../../../process/cluster-identity.ts';
+import { type Api, resourceOf } from '../../cluster/api.ts';
+import { databaseRecord } from '../../cluster/bundled-databases.ts';
+import type { NodeObject } from '../../cluster/cluster-facts.ts';
+import { isDown, isLinux, isOwn, nodeNames } from '../../cluster/node-states.ts';
+import { podTrouble } from '../../cluster/pod-trouble.ts';
+import { reached } from '../../cluster/temporary-pods.ts';
+import { type Patience, waitUntil } from '../../cluster/waiting.ts';
+import { UsageError } from '../../errors.ts';
+import { progress } from '../../report.ts';
+import { error, type Finding } from '../preflight.ts';
+import { attachedPods } from './attached-pods.ts';
+
+/** The Nodes that `--node` names. @throws UsageError if one of them can't be cleaned */
+export function namedFormerNodes(
+  all: readonly NodeObject[],
+  names: readonly string[],
+  settings: InstallSettings,
+): readonly NodeObject[] {
+  const refusal = (cause: string): UsageError => new UsageError(`nothing was changed: ${cause}`);
+  if (!installs(settings, 'nodeSelection'))
+    throw refusal('--node needs the role Secondary, because here the node would be left without a network plugin');
+  if (names.length === 0) throw refusal('--node needs the name of a node');
+  return [...new Set(names)].map((name) => {
+    const node = all.find((each) => each.metadata.name === name && isLinux(each));
+    if (node === undefined) throw refusal(`the cluster has no Linux node ${name}. See "kubectl get nodes"`);
+    const label = settings.nodes === undefined ? `${foreignLabel}=true` : `${settings.nodes.split(/[=,]/)[0]}-`;
+    if (isOwn(node))
+      throw refusal(`Subnetes still runs on node ${name}. Drain it, and run "kubectl label node ${name} ${label}"`);
+    if (isDown(node)) throw refusal(`node ${name} is down. Run the same command again when it is back`);
+    return node;
+  });
+}
+
+/** Why the files of these nodes are still needed, if one of them is a member of a bundled database. */
+export async function neededDatabases(api: Api, nodes: readonly NodeObject[]): Promise<string | undefined> {
+  const { plans } = await databaseRecord(api);
+  const seats = databases.flatMap((each) => plans?.[each].seats ?? []);
+  const members = nodes.filter(({ metadata }) => seats.some(({ node }) => node === metadata.name));
+  if (members.length === 0) return undefined;
+  return `OVN's databases are still on ${nodeNames(members)}: choose other nodes with "subnetes install --database-nodes" while Subnetes runs there, and wait until "subnetes status" shows them`;
+}
+
+/** Checks that the nodes which a new selector leaves out have nothing to lose. */
+export async function leftOutFindings(api: Api, nodes: readonly NodeObject[]): Promise<readonly Finding[]> {
+  if (nodes.length === 0) return [];
+  const { interfaces } = await attachedPods(
+    api,
+    nodes.map(({ metadata }) => metadata.name),
+  );
+  const obstacle =
+    interfaces.size > 0
+      ? `pods have interfaces in Vpcs there: first move ${some([...interfaces.keys()])} to other nodes`
+      : await neededDatabases(api, nodes);
+  const subject = `the selector leaves out ${nodeNames(nodes)}`;
+  if (obstacle !== undefined) return [error('nodes', `${subject}, but ${obstacle}`)];
+  return [{ check: 'nodes', level: 'warning', message: `${subject}, so Subnetes is removed there` }];
+}
+
+/** Cleans the nodes, and then deletes their NodeNetworks, by which `subnetes status` names uncleaned nodes. @throws UsageError */
+export async function cleanFormerNodes(
+  api: Api,
+  settings: InstallSettings,
+  nodes: readonly NodeObject[],
+  patience: Patience,
+): Promise<void> {
+  if (nodes.length === 0) return;
+  const names = nodes.map(({ metadata }) => metadata.name);
+  const cleaners = formerNodeCleaners(settings, names, await clusterId(api.client));
+  const priority = priorityClass(priorityClasses.removal);
+  const removeObjects = async (): Promise<void> => {
+    for (const each of [...cleaners, priority])
+      await api.remove(resourceOf(each), each.metadata, { propagationPolicy: 'Background' });
+  };
+  // An interrupted command may have left them.
+  await removeObjects();
+  await awaitNoPods(api, nodes, patience);
+  try {
+    await api.apply(priority);
+    for (const cleaner of cleaners) await runCleaner(api, cleaner, nodes, patience);
+  } finally {
+    await removeObjects();
+  }
+  await awaitNoPods(api, nodes, patience);
+  for (const name of names) await api.remove(kinds.NodeNetwork, { name });
+  progress('ok', `the pods, files and rules of Subnetes are off ${nodeNames(nodes)}`);
+}
+
+async function podsOn(
+  api: Api,
+  nodes: readonly NodeObject[],
+  labels: Readonly<Record<string, string>>,
+): Promise<readonly PodObject[]> {
+  const labelSelector = Object.entries(labels)
+    .map((pair) => pair.join('='))
+    .join(',');
+  const names = new Set(nodes.map(({ metadata }) => metadata.name));
+  const all = await api.listAll<PodObject>(pods, { namespace: systemNamespace, labelSelector });
+  return all.filter(({ spec }) => spec.nodeName === undefined || names.has(spec.nodeName));
+}
+
+/** Kubernetes ends only the pods of DaemonSets when a node loses a label, so this deletes the others. */
+function awaitNoPods(api: Api, nodes: readonly NodeObject[], patience: Patience): Promise<void> {
+  return waitUntil(`the cleaning of ${nodeNames(nodes)}`, patience, async () => {
+    const left = (await podsOn(api, nodes, installationLabels)).filter(({ spec }) => spec.nodeName !== undefined);
+    if (left.length === 0) return { result: undefined };
+    for (const { metadata } of left)
+      if (metadata.deletionTimestamp === undefined && metadata.ownerReferences?.[0]?.kind !== 'DaemonSet')
+        await api.remove(pods, metadata);
+    return {
+      state: '',
+      trouble: { gravity: 'usual', message: `waiting for the end of pod ${left[0]!.metadata.name}` },
+    };
+  });
+}
+
+async function runCleaner(
+  api: Api,
+  cleaner: Manifest,
+  nodes: readonly NodeObject[],
+  patience: Patience,
+): Promise<void> {
+  const { name } = cleaner.metadata;
+  await api.apply(cleaner);
+  await waitUntil(`the cleaning of ${nodeNames(nodes)}`, patience, async () => {
+    const all = await podsOn(api, nodes, { [componentLabel]: name });
+    const steps = all.filter(reached.ready).length;
+    if (steps === nodes.length) return { result: undefined };
+    const [trouble] = all.flatMap((pod) => podTrouble(pod, () => true) ?? []);
+    return { state: `DaemonSet ${name} cleans ${nodeNames(nodes)}`, trouble, steps };
+  });
+}
