@@ -49,6 +49,11 @@ async function apiState({ bed: { kube } }: Cluster): Promise<readonly string[]> 
   return lines;
 }
 
+/** The other plugin does this with a node's first pod, which would look like a change of ours. */
+export async function enableForwarding({ bed }: Cluster): Promise<void> {
+  for (const node of bed.nodes) await node.exec('sysctl', ['-qw', 'net.ipv4.ip_forward=1']);
+}
+
 export async function snapshot(cluster: Cluster): Promise<readonly string[]> {
   return (await Promise.all([apiState(cluster), ...cluster.bed.nodes.map(nodeState)])).flat();
 }
@@ -56,4 +61,15 @@ export async function snapshot(cluster: Cluster): Promise<readonly string[]> {
 export async function changesSince(before: readonly string[], cluster: Cluster) {
   const now = await snapshot(cluster);
   return { removed: before.filter((line) => !now.includes(line)), added: now.filter((line) => !before.includes(line)) };
+}
+
+/** Our pods on a node, and the lines that it has gained, except those of the other plugin's first pod, of kube-proxy and of the bed's own OVN. */
+export async function tracesOn(node: string, before: readonly string[], cluster: Cluster): Promise<readonly string[]> {
+  const { added } = await changesSince(before, cluster);
+  const selection = ['-n', 'subnetes-system', `--field-selector=spec.nodeName=${node}`];
+  const pods = (await cluster.kubectl('get', 'pods', ...selection, '-o', 'name')).match(/.+/g) ?? [];
+  const ofOthers = (line: string): boolean =>
+    /\b(cni0|flannel\.1)\b| -A KUBE-/.test(line) ||
+    (line.includes(' link br-int: ') && before.some((each) => each.startsWith(`${node} link br-int: `)));
+  return [...pods, ...added.filter((line) => new RegExp(`^(Node )?${node} `).test(line) && !ofOthers(line))];
 }

@@ -4,13 +4,13 @@ import assert from 'node:assert/strict';
 import { systemNamespace } from '../../../src/api/group.ts';
 import { searchPath } from '../../../tools/command.ts';
 import { patient } from '../../../tools/patience.ts';
-import { commandFolder } from '../../support/bed/beside-flannel.ts';
+import { bedOvnFlags, commandFolder } from '../../support/bed/beside-flannel.ts';
 import { type Cluster, interfacesOf, testServer } from '../../support/bed/cluster.ts';
 import { clusterDns } from '../../support/bed/cluster-dns.ts';
 import { follow, partsOf, type Shell } from '../../support/bed/guide-steps.ts';
 import { runSubnetes } from '../../support/bed/subnetes.ts';
 import { eventually } from '../../support/packets/traffic.ts';
-import { changesSince, snapshot } from './snapshot.ts';
+import { changesSince, enableForwarding, snapshot, tracesOn } from './snapshot.ts';
 
 const label = 'subnetes.io/trial';
 
@@ -53,7 +53,8 @@ export function describeTrialBeside(
       shell = { cwd, env: { KUBECONFIG: cluster.bed.kube.kubeconfig, PATH: `${cwd}:${searchPath}` } };
       await installPlugin(cluster);
       await cluster.apply(...clusterDns(cluster.bed.images.agnhost));
-      original = await snapshot(cluster);
+      await enableForwarding(cluster);
+original = await snapshot(cluster);
     });
     afterEach(async function () {
       if (this.currentTest?.state !== 'failed') return;
@@ -64,13 +65,8 @@ export function describeTrialBeside(
     after(() => cluster?.down());
 
     it('installs, and the guide works as it is written', async () => {
-      const { northbound, southbound, tls } = cluster.bed;
       await follow(shell, guide.steps.slice(0, 1));
-      const said = await subnetes(
-        ...['install', '--secondary', `--nodes=${label}=true`],
-        ...[`--northbound=${northbound.underlay}`, `--southbound=${southbound.underlay}`],
-        ...[`--tls-ca=${tls!.ca}`, `--tls-cert=${tls!.cert}`, `--tls-key=${tls!.key}`],
-      );
+      const said = await subnetes('install', '--secondary', `--nodes=${label}=true`, ...bedOvnFlags(cluster));
       assert.match(said, /nothing of Subnetes runs there: node n3.*reached each other over net1/s);
       await follow(shell, guide.steps.slice(1));
     });
@@ -111,6 +107,19 @@ export function describeTrialBeside(
       assert.match(stdout, /nodes: 1 of 3.*no longer runs on node n2/s);
     });
 
+    it('uninstall --node cleans that node, and refuses all others', async () => {
+      const refusals = { n1: /still runs on node n1.*trial-/, n9: /no Linux node n9/, '': /needs the name/ };
+      for (const [name, pattern] of Object.entries(refusals))
+        assert.match(
+          (await runSubnetes(cluster.bed.kube.kubeconfig, ['uninstall', '--yes', `--node=${name}`])).stderr,
+          pattern,
+        );
+      assert.notDeepEqual(await tracesOn('n2', original, cluster), []);
+      await subnetes('uninstall', '--node=n2', '--yes');
+      assert.deepEqual(await tracesOn('n2', original, cluster), []);
+      assert.doesNotMatch((await runSubnetes(cluster.bed.kube.kubeconfig, ['status'])).stdout, /no longer runs/);
+    });
+
     it('the node serves pods again with the label, and after a reboot', async () => {
       await cluster.kubectl('label', 'node/n2', `${label}=true`);
       await eventually('the node has an agent', 60, async () => (await podsOn('n2')).includes('agent'));
@@ -121,8 +130,9 @@ export function describeTrialBeside(
       assert.equal(await getsInterface('after-reboot', 'n2'), true);
     });
 
-    it('uninstalls without a pod on the third node', async () => {
+    it('uninstalls also from a node that has lost the label, and without a pod on the third node', async () => {
       await follow(shell, guide.undo);
+      await cluster.kubectl('label', 'node/n2', `${label}-`);
       assert.match(await subnetes('uninstall', '--yes'), /nodes and databases are clean/);
       assert.doesNotMatch(await cluster.kubectl('get', 'priorityclasses'), /subnetes/);
       const { added } = await changesSince(original, cluster);

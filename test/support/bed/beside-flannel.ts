@@ -4,6 +4,7 @@ import { mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { demoImages } from '../../../tools/demo/images.ts';
 import { flannelImage } from '../../../tools/flannel/build.ts';
+import type { BuiltImage } from '../../../tools/image-cache.ts';
 import { kubectlProgram } from '../../../tools/kubectl.ts';
 import { productImage } from '../../../tools/product-image.ts';
 import { Cluster } from './cluster.ts';
@@ -13,24 +14,27 @@ import { distribution } from './distribution.ts';
 import { installFlannel } from './flannel.ts';
 import { runSubnetes } from './subnetes.ts';
 
-export const bareNodes = async (nodes = 2): Promise<Cluster> =>
+export const bareNodes = async (nodes = 2, ...images: readonly (() => Promise<BuiltImage>)[]): Promise<Cluster> =>
   Cluster.bare({
     nodes,
     kubelets: true,
     tls: true,
     external: true,
     ownImages: await demoImages(console.error),
-    preloaded: [flannelImage, productImage],
+    preloaded: [flannelImage, productImage, ...images],
   });
 
+/** The flags of `subnetes install` for the test bed's OVN. */
+export const bedOvnFlags = ({ bed: { northbound, southbound, tls } }: Cluster): readonly string[] => [
+  ...[`--northbound=${northbound.underlay}`, `--southbound=${southbound.underlay}`],
+  ...[`--tls-ca=${tls!.ca}`, `--tls-cert=${tls!.cert}`, `--tls-key=${tls!.key}`],
+];
+
 export async function installBesideFlannel(cluster: Cluster): Promise<void> {
-  const { kube, northbound, southbound, tls, images } = cluster.bed;
+  const { kube, images } = cluster.bed;
   await installFlannel(cluster, underlayDevice);
   await cluster.apply(...clusterDns(images.agnhost));
-  const { code, stderr } = await runSubnetes(kube.kubeconfig, [
-    ...['install', '--secondary', `--northbound=${northbound.underlay}`, `--southbound=${southbound.underlay}`],
-    ...[`--tls-ca=${tls!.ca}`, `--tls-cert=${tls!.cert}`, `--tls-key=${tls!.key}`],
-  ]);
+  const { code, stderr } = await runSubnetes(kube.kubeconfig, ['install', '--secondary', ...bedOvnFlags(cluster)]);
   assert.equal(code, 0, stderr);
 }
 

@@ -71,7 +71,7 @@ export async function removePlugins(bed: Bed): Promise<void> {
   }
 }
 
-async function makeSecret(bed: Bed): Promise<void> {
+export async function makeSecret(bed: Bed): Promise<void> {
   if (bed.tls === undefined) throw new Error('start the bed with { tls: true }');
   const { ca, cert, key } = bed.tls;
   const files = Object.entries({ 'ca.crt': ca, 'tls.crt': cert, 'tls.key': key });
