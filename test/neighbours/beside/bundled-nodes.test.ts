@@ -10,6 +10,7 @@ import { demoImages } from '../../../tools/demo/images.ts';
 import { addressesOn, installReferencePlugins } from '../../support/bed/beside.ts';
 import { bundledImages, ovnSettings } from '../../support/bed/bundled.ts';
 import { Cluster, defaultNetworkConfig, type RunningPod } from '../../support/bed/cluster.ts';
+import { kernelDatapath } from '../../support/bed/datapath.ts';
 import { assertReaches } from '../../support/packets/traffic.ts';
 import { snapshot, tracesOn } from './snapshot.ts';
 import { createNetwork, explainFailure, selectedPod, subnetes } from './steps.ts';
@@ -38,6 +39,9 @@ describe('the bundled OVN on labelled nodes', function () {
     await cluster.kubectl('wait', '--for=condition=Ready', '--timeout=120s', 'node', '--all');
     await cluster.kubectl('label', 'node', 'n1', 'n2', 'trial=true');
     await cluster.namespaces('shop');
+    // The userspace datapath moves the node's routes to another interface, and an uninstallation then leaves forwarding on.
+    const forwardIPv6 = 'cd /proc/sys/net/ipv6/conf; echo 2 | tee */accept_ra; echo 1 >all/forwarding';
+    if (!kernelDatapath) for (const node of cluster.bed.nodes) await node.exec('sh', ['-c', forwardIPv6]);
     original = await snapshot(cluster);
   });
   afterEach(function () {

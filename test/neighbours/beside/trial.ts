@@ -54,7 +54,7 @@ export function describeTrialBeside(
       await installPlugin(cluster);
       await cluster.apply(...clusterDns(cluster.bed.images.agnhost));
       await enableForwarding(cluster);
-original = await snapshot(cluster);
+      original = await snapshot(cluster);
     });
     afterEach(async function () {
       if (this.currentTest?.state !== 'failed') return;

@@ -64,7 +64,7 @@ describe('the life of installations beside Flannel', function () {
     await cluster.kubectl('label', 'node/n1', 'trial=true');
     await cluster.namespaces('shop');
     await enableForwarding(cluster);
-original = await snapshot(cluster);
+    original = await snapshot(cluster);
   });
   afterEach(function () {
     return explainFailure(cluster, this);
