@@ -1,4 +1,5 @@
 // Starts the programs of the images for arm64 under QEMU. They see only their image, and have no network.
+// QEMU does not emulate the sockets of netfilter, so nft and conntrack are only loaded.
 import assert from 'node:assert/strict';
 import { copyFile, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -28,7 +29,7 @@ const commands: Record<string, Record<string, RegExp>> = {
     '/usr/bin/node /usr/lib/subnetes/controller.js --help': /--kubeconfig/,
     '/usr/bin/node /usr/lib/subnetes/agent.js --help': /--cni-bin-dir/,
     [pluginInImage]: /supportedVersions/,
-    '/usr/sbin/conntrack --version': /conntrack v/,
+    '/usr/sbin/ethtool --version': /ethtool version/,
     '/usr/bin/ip link': /LOOPBACK/,
   },
   'subnetes-ovn': withOvn(/ 25\.03\./),
@@ -84,7 +85,7 @@ for (const name of Object.keys(releasedImages))
         if (!bytes.subarray(0, 4096).includes(loader)) continue;
         // A program of a newer Debian has a root of its own within the image.
         const own = `/${file}`.replace(/^(.*)\/usr\/.*/, '$1');
-        const list = `image ${own}${loader} --library-path ${own}/usr/lib/aarch64-linux-gnu --list /${file}`;
+        const list = `image ${own}/usr${loader} --library-path ${own}/usr/lib/aarch64-linux-gnu --list /${file}`;
         assert.doesNotMatch(await shell(`${list} 2>&1`), /not found/, file);
         linked++;
       }
@@ -93,7 +94,7 @@ for (const name of Object.keys(releasedImages))
 
     for (const [command, output] of Object.entries(commands[name]!))
       it(`runs ${command}`, async () =>
-        assert.match(await shell(`image ${command}`, { env: { CNI_COMMAND: 'VERSION' }, input: '{}' }), output));
+        assert.match(await shell(`image ${command} 2>&1`, { env: { CNI_COMMAND: 'VERSION' }, input: '{}' }), output));
 
     if (name.startsWith('subnetes-ovn'))
       it('computes the flows of a switch', async () => assert.match(await shell(traceThroughSwitch), /output\("b"\)/));
