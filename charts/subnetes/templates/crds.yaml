@@ -13183,7 +13183,7 @@ spec:
                 - rule: "!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))"
                   fieldPath: .podCidrs
                   message: "overlaps joinCidrs: choose ranges that have no address in common"
-                - rule: "!has(self.podCidrs) || !has(self.serviceCidrs) || !(self.podCidrs + self.serviceCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.serviceCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))"
+                - rule: (has(self.role) && self.role == 'Secondary') || !has(self.podCidrs) || !has(self.serviceCidrs) || !(self.podCidrs + self.serviceCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.serviceCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))
                   fieldPath: .podCidrs
                   message: "overlaps serviceCidrs: choose ranges that have no address in common"
                 - rule: "(has(self.role) ? self.role : 'Primary') == (has(oldSelf.role) ? oldSelf.role : 'Primary')"

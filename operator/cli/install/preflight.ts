@@ -225,13 +225,14 @@ function rangeFindings(
       else ranges.push({ what, cidr, text });
     }
   for (const [index, one] of ranges.entries()) {
+    // Another plugin's pod range may contain the Services, as Cilium's default does, and in a cloud the nodes.
+    const isOfOtherPlugin = one.what === 'the pods' && !ownsNetwork;
     for (const other of ranges.slice(index + 1))
-      if (overlaps(one.cidr, other.cidr))
+      if (overlaps(one.cidr, other.cidr) && !(isOfOtherPlugin && other.what === 'the Services'))
         findings.push(
           error('ranges', `${one.text} of ${one.what} overlaps ${other.text} of ${other.what}: choose another range`),
         );
-    // The plugins of clouds give pods addresses of the nodes' network.
-    if (one.what === 'the pods' && !ownsNetwork) continue;
+    if (isOfOtherPlugin) continue;
     for (const { metadata, status } of nodes)
       for (const { type, address: text } of status?.addresses ?? []) {
         const address = parseAddress(text);
