@@ -6,6 +6,7 @@
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
 import { testedKubernetes, untestedKubernetes } from '../../src/kube/releases.ts';
 import { isSecondary } from './chart-role.ts';
+import { ciliumBypassKeys, ciliumBypassWarning, ciliumPolicyName } from './other-plugins.ts';
 import { apiServerConfigMap } from './programs.ts';
 
 const apiServer = `{{- if not (or ${isSecondary} (.Values.apiServer).host (lookup "v1" "ConfigMap" "${systemNamespace}" "${apiServerConfigMap}")) }}
@@ -45,6 +46,19 @@ const kubernetes = `{{- if semverCompare ">=1.${testedKubernetes.newest + 1}.0-0
 Warning: ${untestedKubernetes('{{ .Capabilities.KubeVersion.Version }}')}.
 {{- end }}`;
 
+const cilium = `{{- if and ${isSecondary} (.Capabilities.APIVersions.Has "cilium.io/v2/CiliumClusterwideNetworkPolicy") }}
+{{- range (lookup "apps/v1" "DaemonSet" "" "").items }}
+{{- if eq .metadata.name "cilium" }}
+{{- $data := (lookup "v1" "ConfigMap" .metadata.namespace "cilium-config").data | default dict }}
+{{- $bypasses := without (values (pick $data ${ciliumBypassKeys.map((key) => `"${key}"`).join(' ')})) "false" "disabled" }}
+{{- if and (or $bypasses (not $data)) (not (lookup "cilium.io/v2" "CiliumClusterwideNetworkPolicy" "" "${ciliumPolicyName}")) }}
+
+Warning: ${ciliumBypassWarning}.
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}`;
+
 /** A template that prints nothing if the values fit. Fields that the NetworkConfig has already count as set. */
 export const valueWarnings = `{{- if and .Values.metrics.podMonitor.enabled (not .Values.metrics.address) }}
 
@@ -56,5 +70,5 @@ Warning: the PodMonitor finds no port, because metrics are served on loopback. S
 {{- if .Capabilities.APIVersions.Has "${apiVersion}/NetworkConfig" }}
 {{- $config = merge $config ((lookup "${apiVersion}" "NetworkConfig" "" "${defaultName}").spec | default dict) }}
 {{- end }}
-${[kubernetes, apiServer, replicas, serviceCidrs, dns].join('\n')}
+${[kubernetes, apiServer, replicas, serviceCidrs, dns, cilium].join('\n')}
 {{- end }}`;

@@ -2,10 +2,12 @@
 import type { KindName, Kinds, NetworkConfig } from '../../../src/api/index.ts';
 import { standingOf, untestedKubernetes } from '../../../src/kube/releases.ts';
 import type { Intersection } from '../../../src/model/intersection.ts';
+import { roleHas } from '../../../src/model/role.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import { type Api, unlessForbidden } from '../cluster/api.ts';
 import { type ClusterDns, clusterDns, dnsAdvice, missingImportZone } from '../cluster/cluster-dns.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
+import { findOpenTunnels } from '../install/secondary/cilium.ts';
 import { formerNodes, formerNodesWarning } from '../install/secondary/selected-nodes.ts';
 import { marked } from '../report.ts';
 import {
@@ -110,7 +112,24 @@ const nodesCheck: StatusCheck<{
   ],
 };
 
-const checks = [nodesCheck, requestsCheck, dnsCheck, kindsCheck, kubernetesCheck, risksCheck] as const;
+/** Another network plugin that lets its pods reach our tunnel ports. */
+const tunnelPortsCheck: StatusCheck<{ readonly openTunnelPorts?: string | undefined }> = {
+  async read({ api, config }) {
+    if (roleHas(config?.spec.role ?? 'Primary', 'mainInterface')) return {};
+    return { openTunnelPorts: await unlessForbidden(findOpenTunnels(api)) };
+  },
+  lines: ({ openTunnelPorts }) => warnings([openTunnelPorts]),
+};
+
+const checks = [
+  nodesCheck,
+  tunnelPortsCheck,
+  requestsCheck,
+  dnsCheck,
+  kindsCheck,
+  kubernetesCheck,
+  risksCheck,
+] as const;
 
 /** All checks, in the order of their lines. */
 export const statusChecks: readonly StatusCheck[] = checks;

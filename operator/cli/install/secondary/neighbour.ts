@@ -1,6 +1,6 @@
 /** What the API server shows of the network plugin beside which Subnetes is installed: its name, its ranges, and its known conflicts. */
 
-import { configMaps, daemonSets, v1Type } from '../../../../src/kube/built-in.ts';
+import { daemonSets, v1Type } from '../../../../src/kube/built-in.ts';
 import { formatCidr, outermost, parseCidrs } from '../../../../src/net/cidr.ts';
 import { tunnelPorts } from '../../../../src/net/tunnel.ts';
 import { readsDropIns } from '../../../../src/node/pods/drop-in.ts';
@@ -17,6 +17,7 @@ import { flagOf, member, parsed } from '../flannel-configuration.ts';
 import { error, type Finding, ok, warning } from '../preflight.ts';
 import { refuseUnknownRanges } from '../role.ts';
 import { merged } from '../values.ts';
+import { ciliumConfig, openTunnelWarning } from './cilium.ts';
 
 type Reader = Pick<Api, 'find' | 'listAll'>;
 
@@ -34,6 +35,7 @@ export interface NeighbourPlan {
 }
 
 const calicoPools = v1Type('crd.projectcalico.org', 'ippools', 'IPPool', false);
+const calicoSettings = v1Type('crd.projectcalico.org', 'felixconfigurations', 'FelixConfiguration', false);
 const calicoHosts = v1Type('crd.projectcalico.org', 'hostendpoints', 'HostEndpoint', false);
 
 async function readFlannel(api: Reader, set: DaemonSetObject): Promise<PluginFacts> {
@@ -47,31 +49,32 @@ async function readFlannel(api: Reader, set: DaemonSetObject): Promise<PluginFac
 async function readCalico(api: Reader): Promise<PluginFacts> {
   type Pool = { readonly spec: { readonly cidr: string; readonly allowedUses?: readonly string[] } };
   const [pools, hosts] = await Promise.all([api.listAll<Pool>(calicoPools), api.listAll(calicoHosts)]);
+  const settings = await api.listAll<{ readonly spec?: { readonly bpfEnabled?: boolean } }>(calicoSettings);
   return {
     podCidrs: pools.filter(({ spec }) => spec.allowedUses?.includes('Workload') ?? true).map(({ spec }) => spec.cidr),
-    warnings:
-      hosts.length > 0
-        ? [
-            "Calico filters the nodes' own traffic: allow the tunnel and database ports of Subnetes in the policies of its HostEndpoints",
-          ]
-        : [],
+    warnings: [
+      hosts.length > 0 &&
+        "Calico filters the nodes' own traffic: allow the tunnel and database ports of Subnetes in the policies of its HostEndpoints",
+      settings.some(({ spec }) => spec?.bpfEnabled) &&
+        "Calico's eBPF mode can forward packets past nftables, so any pod may be able to send into any Vpc: deny pods the tunnel ports of Subnetes in a GlobalNetworkPolicy",
+    ].filter((message) => message !== false),
   };
 }
 
 async function readCilium(api: Reader, set: DaemonSetObject): Promise<PluginFacts> {
-  const map = await api.find(configMaps, 'cilium-config', set.metadata.namespace);
-  const data = (map?.data ?? {}) as Readonly<Record<string, string | undefined>>;
+  const data = await ciliumConfig(api, set);
   const pools = data.ipam === 'cluster-pool' ? [data['cluster-pool-ipv4-cidr'], data['cluster-pool-ipv6-cidr']] : [];
   const port = Number(data['tunnel-port']) || tunnelPorts.Geneve;
   return {
     podCidrs: pools.flatMap((ranges) => ranges?.match(/[^\s,]+/g) ?? []),
     usesGeneve: [data['tunnel-protocol'], data.tunnel].includes('geneve') && port === tunnelPorts.Geneve,
     warnings: [
+      await openTunnelWarning(api, data),
       data['cni-exclusive'] === 'true' &&
         "Cilium disables the configuration file of Multus, which virtual machines need: set Cilium's value cni.exclusive to false before you install Multus",
       data['vlan-bpf-bypass'] === undefined &&
         "Cilium drops VLAN packets on the NICs that it manages: before you create a ProviderNetwork on such a NIC, list its VLANs in Cilium's value bpf.vlanBypass",
-    ].filter((message) => message !== false),
+    ].filter((message) => typeof message === 'string'),
   };
 }
 

@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { parse } from 'yaml';
 import { embedded } from '../../../../operator/cli/embedded.ts';
 import { settingsObject } from '../../../../operator/cli/install/installed-settings.ts';
 import { preflight } from '../../../../operator/cli/install/preflight.ts';
@@ -14,6 +15,7 @@ import { planBesideNeighbour } from '../../../../operator/cli/install/secondary/
 import { candidateFolders, judgeSurveys } from '../../../../operator/cli/install/secondary/survey-findings.ts';
 import type { Manifest } from '../../../../operator/install/manifest.ts';
 import { installation } from '../../../../operator/install/objects.ts';
+import { partsOf } from '../../../support/bed/guide-steps.ts';
 
 const secondary = { role: 'Secondary' } as const;
 
@@ -119,6 +121,40 @@ describe('the other network plugin', () => {
     assert.equal(await tunnelWith({ 'tunnel-protocol': 'geneve' }), 'VXLAN');
     assert.equal(await tunnelWith({ 'tunnel-protocol': 'geneve', 'tunnel-port': '6082' }), undefined);
     assert.equal(await tunnelWith({ 'tunnel-protocol': 'vxlan' }), undefined);
+  });
+
+  it("may have a pod range that contains the Services, as Cilium's default does", () => {
+    const found = (role: 'Primary' | 'Secondary', joinCidrs: string[] = []) => {
+      const ranges = { podCidrs: ['10.0.0.0/8'], serviceCidrs: ['10.96.0.0/16'], joinCidrs };
+      return problems({ findings: preflight(factsOf([]), ranges, role) });
+    };
+    assert.equal(found('Secondary'), '');
+    assert.match(found('Secondary', ['10.5.0.0/16']), /overlaps 10.5.0.0\/16 of the join network/);
+    assert.match(found('Primary'), /overlaps 10.96.0.0\/16 of the Services/);
+  });
+
+  it("gets a warning if it forwards past nftables, until Cilium enforces the manual's whole policy", async () => {
+    const policy = partsOf('install/cilium').steps[0]!.text;
+    const warns = async (...objects: Manifest[]) => /into any Vpc/.test(problems(await plan(objects, { podCidrs })));
+    const cilium = (data: object) => [daemonSet('cilium'), object('ConfigMap', 'cilium-config', { data })];
+    const bpf = { 'kube-proxy-replacement': 'true' };
+    assert.equal(await warns(...cilium({ 'kube-proxy-replacement': 'false' })), false);
+    assert.equal(await warns(...cilium(bpf), parse(policy)), false);
+    for (const data of [bpf, { 'enable-bpf-masquerade': 'true' }, {}]) assert.ok(await warns(...cilium(data)));
+    for (const idle of [{ 'enable-policy': 'never' }, { 'policy-audit-mode': 'true' }])
+      assert.ok(await warns(...cilium({ ...bpf, ...idle }), parse(policy)));
+    for (const weaker of [
+      policy.replace('6081', '6080'),
+      policy.replace('UDP', 'TCP'),
+      policy.replace('remote-node, ', ''),
+      policy.replace('{}', '{matchLabels: {a: b}}'),
+      policy.replace('endpointSelector', 'nodeSelector'),
+      `${policy}status: {conditions: [{type: Valid, status: "False"}]}`,
+    ])
+      assert.ok(await warns(...cilium(bpf), parse(weaker)), weaker);
+    assert.ok(
+      await warns(daemonSet('calico-node'), object('FelixConfiguration', 'default', { spec: { bpfEnabled: true } })),
+    );
   });
 
   it("needs the ranges of a cloud from the admin, and these may hold the nodes' addresses", async () => {
