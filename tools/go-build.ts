@@ -103,7 +103,7 @@ async function build(
   log: (line: string) => void,
 ): Promise<void> {
   const names = programs.map(({ name }) => name).join(', ');
-  const set = Object.entries(variables).map(([variable, value]) => ` -X ${variable}=${value}`);
+  const set = Object.entries(variables).map(([variable, value]) => ` -X '${variable}=${value}'`);
   const started = performance.now();
   // Built beside the final place and renamed, so that no other process finds half a program.
   const scratch = await mkdtemp(join(folder, 'build-'));

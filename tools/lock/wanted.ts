@@ -105,6 +105,7 @@ export const debianSets = {
   testpmd: programs('trixie', ['dpdk-dev', 'busybox-static', ...dpdkDrivers(['virtio', 'af-packet'])]),
   'cni-plugins': programs('bookworm', ['containernetworking-plugins', 'coreutils', 'dash', 'iptables']),
   'network-tools': programs('bookworm', ['nftables', 'iproute2', 'ipset']),
+  cilium: programs('bookworm', ['clang-19', 'bash', 'coreutils', 'grep', 'bpftool']),
   firewalls: programs('bookworm', [
     ...['iptables', 'ufw', 'firewalld', 'dbus-daemon', 'gir1.2-glib-2.0', 'python3-firewall', 'python3-nftables'],
     ...['python3-dbus', 'python3-gi', 'python3-jsonschema', 'python3-attr', 'python3-pyrsistent'],

@@ -29,6 +29,7 @@ const firewallMode = existsSync('/proc/sys/net/bridge') ? {} : { EnableNFTables:
 export function networkObjects(
   server: string,
   nic = 'eth0',
+  clusterCidr = network,
 ): Readonly<Record<'flannel' | 'kubeProxy', readonly object[]>> {
   const [host, port] = server.split(':');
   const env = [
@@ -112,7 +113,7 @@ export function networkObjects(
         // The limits of conntrack belong to the whole machine.
         command: [
           'kube-proxy',
-          `--cluster-cidr=${network}`,
+          `--cluster-cidr=${clusterCidr}`,
           '--conntrack-max-per-core=0',
           '--hostname-override=$(NODE_NAME)',
         ],
@@ -123,14 +124,14 @@ export function networkObjects(
 }
 
 /** Does what kubeadm does before a network plugin is installed: gives each node its podCIDR, and starts kube-proxy. */
-export async function prepareForPlugin(cluster: Cluster): Promise<void> {
+export async function prepareForPlugin(cluster: Cluster, clusterCidr = network): Promise<void> {
   const { bed } = cluster;
   await removePlugins(bed);
   for (const { name } of bed.nodes) {
     const spec = { podCIDR: rangeOf(name), podCIDRs: [rangeOf(name)] };
     await cluster.kubectl('patch', `node/${name}`, '--type=merge', '-p', JSON.stringify({ spec }));
   }
-  await cluster.apply(...networkObjects(new URL(bed.kube.underlayUrl).host).kubeProxy);
+  await cluster.apply(...networkObjects(new URL(bed.kube.underlayUrl).host, undefined, clusterCidr).kubeProxy);
 }
 
 /** Installs Flannel and kube-proxy, and waits until the nodes take pods. @param nic the interface with the nodes' addresses */

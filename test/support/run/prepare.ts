@@ -1,5 +1,6 @@
 // Builds what only some test files need, before any test runs: beside a compiler, the clusters of other tests miss their deadlines.
 
+import { ciliumImage } from '../../../tools/cilium/build.ts';
 import { compiledCoredns } from '../../../tools/coredns/build.ts';
 import { flannelImage } from '../../../tools/flannel/build.ts';
 import { helmBinary } from '../../../tools/helm/build.ts';
@@ -24,6 +25,7 @@ const needs = [
   { named: /\bstartClusterSetDns\(/, build: compiledCoredns },
   { named: /\b(?:flannelImage|flannelCluster)\b/, build: flannelImage },
   { named: /\bkubeRouterImage\b/, build: kubeRouterImage },
+  { named: /\bciliumImage\b/, build: ciliumImage },
   ...Object.entries(neighbours).map(([name, build]) => ({
     named: new RegExp(`\\bneighbourPrograms\\('${name}'`),
     build,
