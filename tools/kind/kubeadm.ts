@@ -1,12 +1,14 @@
-// kubeadm and the programs of a cluster that it makes, all of one version, from conda-forge or from Kubernetes' releases.
+// kubeadm and the programs of a cluster that it makes, all of one version, from conda-forge, from Kubernetes' releases or compiled.
 import { chmod } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { ownArchitecture } from '../debian-programs.ts';
 import { downloadVerified, fetchedOnce, type Source } from '../download.ts';
+import { kubernetesVersion, pinnedBinaries } from '../kubernetes/build.ts';
+import { wantsPrebuilt } from '../kubernetes/prebuilt.ts';
 import { condaFolder, condaForge } from '../lock/conda.ts';
 import { kubeadmRelease } from '../lock/wanted.ts';
 
-/** The version of Kubernetes in clusters that kubeadm makes, as kubeadm writes it. */
+/** The version of the downloaded programs, as kubeadm writes it. */
 export const kubeadmVersion = `v${kubeadmRelease}`;
 
 /** The programs that are installed on a node. */
@@ -14,6 +16,19 @@ export const nodePrograms = ['kubeadm', 'kubelet', 'kubectl'] as const;
 
 /** The programs that kubeadm runs in containers. */
 export const imagePrograms = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'] as const;
+
+/** The {@link nodePrograms} and the {@link imagePrograms} of one version. */
+export interface KubeadmRelease {
+  readonly version: string;
+  readonly folder: string;
+}
+
+/** Returns the programs that the variable KUBERNETES asks for: the downloaded ones, or the pinned ones, which it may have to compile. */
+export async function chosenKubeadm(log: (line: string) => void): Promise<KubeadmRelease> {
+  if (wantsPrebuilt()) return { version: kubeadmVersion, folder: await kubeadmPrograms(log) };
+  const [kubeadm = ''] = await pinnedBinaries([...nodePrograms, ...imagePrograms], log);
+  return { version: await kubernetesVersion(), folder: dirname(kubeadm) };
+}
 
 /** Returns the folder that has the {@link nodePrograms} and the {@link imagePrograms}, and downloads them first if it is missing. */
 export async function kubeadmPrograms(log: (line: string) => void): Promise<string> {

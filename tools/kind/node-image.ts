@@ -10,10 +10,9 @@ import type { BuiltImage } from '../image-cache.ts';
 import { alias, makeRoot } from '../image-root.ts';
 import { debianPackages } from '../lock/debian.ts';
 import { kindSources } from './build.ts';
-import { kubeadmPrograms, kubeadmVersion, nodePrograms } from './kubeadm.ts';
+import { chosenKubeadm, nodePrograms } from './kubeadm.ts';
 import { systemImages } from './system-images.ts';
 
-const name = `localhost/subnetes-node:${kubeadmVersion}`;
 const scripts = ['node-entrypoint.sh', 'preload-images.sh'].map((file) =>
   fileURLToPath(new URL(file, import.meta.url)),
 );
@@ -37,18 +36,19 @@ ExecStartPost=/usr/local/bin/preload-images.sh
 /** Finds or makes the image. It stays in the user's cache folder. */
 export async function nodeImage(log: (line: string) => void): Promise<BuiltImage> {
   const debian = await debianPackages('kind-node', log);
-  const kubernetes = await kubeadmPrograms(log);
+  const kubernetes = await chosenKubeadm(log);
+  const name = `localhost/subnetes-node:${kubernetes.version}`;
   const runtime = await containerRuntime(log);
-  const { everyNode, controlPlane, pause } = await systemImages(log);
+  const { everyNode, controlPlane, pause } = await systemImages(kubernetes, log);
   const kind = await kindSources();
   const code = await Promise.all([new URL(import.meta.url), ...scripts].map((file) => readFile(file, 'utf8')));
-  const recipe = [...code, debian.key, kubeadmVersion, runtime.version, kind.version, everyNode].join('\n');
+  const recipe = [...code, debian.key, kubernetes.version, runtime.version, kind.version, everyNode].join('\n');
   const folder = await cachedFolder('kind-node', recipe, async (result, work) => {
     log("kind's node image: making it (once) …");
     const root = join(work, 'root');
     await unpackDebian(root, debian.files);
-    await addKindFiles(root, kind.folder);
-    await run('install', ['-t', join(root, 'usr/bin'), ...nodePrograms], { cwd: kubernetes });
+    await addKindFiles(root, kind.folder, kubernetes.version);
+    await run('install', ['-t', join(root, 'usr/bin'), ...nodePrograms], { cwd: kubernetes.folder });
     const programs = ['containerd', 'containerd-shim-runc-v2', 'ctr', ...scripts];
     await run('install', ['-t', join(root, 'usr/local/bin'), ...programs], { cwd: runtime.bin });
     await run('install', ['-D', '-m644', '-t', join(root, 'kind/images'), everyNode, controlPlane]);
@@ -86,12 +86,14 @@ async function unpackDebian(root: string, packages: readonly string[]): Promise<
     }
 }
 
-async function addKindFiles(root: string, sources: string): Promise<void> {
+async function addKindFiles(root: string, sources: string, version: string): Promise<void> {
   await run('cp', ['-r', '--no-preserve=mode', `${sources}/images/base/files/.`, root]);
   await run('chmod', ['-R', '+x', 'usr/local/bin', 'kind/bin'], { cwd: root });
   for (const folder of ['etc/kubernetes/manifests', 'kind/manifests', 'opt/cni/bin'])
     await mkdir(join(root, folder), { recursive: true });
-  await writeFile(join(root, 'kind/version'), kubeadmVersion);
+  await writeFile(join(root, 'kind/version'), version);
+  // From 1.35 on, the kubelet would refuse a host with control groups of version 1.
+  await edit(join(root, 'etc/default/kubelet'), (text) => `${text.trim()} --fail-cgroupv1=false\n`);
   await run('ln', ['-sf', '/lib/systemd/systemd', join(root, 'usr/sbin/init')]);
 }
 
@@ -101,7 +103,8 @@ async function configureContainerd(root: string, pause: string): Promise<void> {
     text
       .replaceAll(/^\s*base_runtime_spec = .*$/gm, '')
       .replace('restrict_oom_score_adj = false', 'restrict_oom_score_adj = true')
-      .replace(/sandbox_image = .*/, `sandbox_image = "${pause}"`),
+      .replace(/sandbox_image = .*/, `sandbox_image = "${pause}"`)
+      .concat('\n[plugins."io.containerd.grpc.v1.cri".registry]\n  config_path = "/etc/containerd/certs.d"\n'),
   );
   const unit = join(root, 'etc/systemd/system/containerd.service');
   await edit(unit, (text) => text.replaceAll(/^(OOMScoreAdjust|Limit\w+)=.*$/gm, ''));

@@ -8,7 +8,7 @@ import { corednsBinary } from '../coredns/build.ts';
 import { writeImageArchive } from '../image-archive.ts';
 import { copyPrograms, makeRoot } from '../image-root.ts';
 import { installPackages } from '../packages.ts';
-import { imagePrograms, kubeadmPrograms, kubeadmVersion } from './kubeadm.ts';
+import { imagePrograms, type KubeadmRelease } from './kubeadm.ts';
 
 /** Archives for `ctr -n k8s.io images import --local`. */
 export interface SystemImages {
@@ -40,16 +40,15 @@ exec /usr/lib/etcd "$@"`,
 };
 
 /** Finds or makes the images. They stay in the user's cache folder. */
-export async function systemImages(log: (line: string) => void): Promise<SystemImages> {
+export async function systemImages(kubernetes: KubeadmRelease, log: (line: string) => void): Promise<SystemImages> {
   await installPackages(log, ['catatonit', 'iptables', 'runc']);
-  const kubernetes = await kubeadmPrograms(log);
   const files: Readonly<Record<string, string>> = {
-    ...Object.fromEntries(imagePrograms.map((name) => [name, join(kubernetes, name)])),
+    ...Object.fromEntries(imagePrograms.map((name) => [name, join(kubernetes.folder, name)])),
     etcd: join((await containerRuntime(log)).bin, 'etcd'),
     coredns: await corednsBinary(log),
     pause: '/usr/bin/catatonit',
   };
-  const nameOf = await imageNames(join(kubernetes, 'kubeadm'));
+  const nameOf = await imageNames(kubernetes);
   const recipe = await Promise.all([
     readFile(new URL(import.meta.url), 'utf8'),
     ...Object.values(files).map(async (path) => `${path} ${(await stat(path)).mtimeMs}`),
@@ -75,8 +74,8 @@ export async function systemImages(log: (line: string) => void): Promise<SystemI
 }
 
 /** Returns a function that gives the full name of the image in which kubeadm expects a program. */
-async function imageNames(kubeadm: string): Promise<(program: string) => string> {
-  const { stdout } = await run(kubeadm, ['config', 'images', 'list', '--kubernetes-version', kubeadmVersion]);
+async function imageNames({ folder, version }: KubeadmRelease): Promise<(program: string) => string> {
+  const { stdout } = await run(join(folder, 'kubeadm'), ['config', 'images', 'list', '--kubernetes-version', version]);
   return (program) => {
     const name = stdout.split('\n').find((line) => line.includes(`/${program}:`));
     if (name === undefined) throw new Error(`kubeadm lists no image for ${program}:\n${stdout}`);

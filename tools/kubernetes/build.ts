@@ -17,6 +17,8 @@ const packages = {
   'kube-scheduler': 'k8s.io/kubernetes/cmd/kube-scheduler',
   kubelet: 'k8s.io/kubernetes/cmd/kubelet',
   kubectl: 'k8s.io/kubernetes/cmd/kubectl',
+  kubeadm: 'k8s.io/kubernetes/cmd/kubeadm',
+  'kube-proxy': 'k8s.io/kubernetes/cmd/kube-proxy',
   /** Upstream's program of many servers and clients, for containers of tests. */
   agnhost: 'k8s.io/kubernetes/test/images/agnhost',
   /** Upstream's end-to-end tests of sig-network: a test binary. */
@@ -61,7 +63,7 @@ export async function kubernetesBinaries(
   const installed = await Promise.all(programs.map((name) => installedProgram(name, log)));
   const toBuild = programs.filter((_, index) => installed[index] === undefined);
   try {
-    const built = await goPrograms(await goModule(), toBuild.map(goProgram), log);
+    const built = await pinnedBinaries(toBuild, log);
     return programs.map((program, index) => installed[index] ?? built[toBuild.indexOf(program)] ?? '');
   } catch (error) {
     if (!(error instanceof GoBuildError)) throw error;
@@ -72,8 +74,16 @@ export async function kubernetesBinaries(
 
 /** The path of a program of the pinned release, whatever the environment asks for. It is compiled if necessary. */
 export async function pinnedBinary(program: KubernetesProgram, log?: (line: string) => void): Promise<string> {
-  const [path = ''] = await goPrograms(await goModule(), [goProgram(program)], log);
+  const [path = ''] = await pinnedBinaries([program], log);
   return path;
+}
+
+/** Like {@link pinnedBinary} for several programs, which are all in one folder. */
+export async function pinnedBinaries(
+  programs: readonly KubernetesProgram[],
+  log?: (line: string) => void,
+): Promise<readonly string[]> {
+  return goPrograms(await goModule(), programs.map(goProgram), log);
 }
 
 const goProgram = (name: KubernetesProgram): GoProgram => ({

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run } from '../../../tools/command.ts';
 import { type ContainerImages, containerImages } from '../../../tools/images.ts';
-import { kubeadmPrograms } from '../../../tools/kind/kubeadm.ts';
+import { kubeadmPrograms, kubeadmVersion } from '../../../tools/kind/kubeadm.ts';
 import { systemImages } from '../../../tools/kind/system-images.ts';
 import { kubectlProgram } from '../../../tools/kubectl.ts';
 import { patient } from '../../../tools/patience.ts';
@@ -46,7 +46,7 @@ export class KubeadmCluster {
   /** Brings a cluster up. `prepare` is what the admin does on each server before kubeadm runs there. */
   static async up(prepare: (server: Server) => Promise<unknown>, log: (line: string) => void): Promise<KubeadmCluster> {
     const programs = await kubeadmPrograms(log);
-    const system = await systemImages(log);
+    const system = await systemImages({ version: kubeadmVersion, folder: programs }, log);
     const images = await containerImages(log);
     const bed = await Bed.up({ nodes: 0, external: true });
     try {
