@@ -9,7 +9,8 @@ TIME := TIMEFORMAT='  %Rs'; time
 TESTS := $(RUN) test/support/run/run-tests.ts
 
 # The quick targets take a Kubernetes that others have compiled. The tests and the demo run the OVN that is published, with its patches.
-setup test test-unit test-e2e test-kernel test-lifecycle test-neighbours walk: export KUBERNETES ?= prebuilt
+setup test test-unit test-e2e test-kernel test-neighbours walk: export KUBERNETES ?= prebuilt
+test-lifecycle: export KUBERNETES ?= $(if $(RELEASE),pinned,prebuilt)
 demo setup setup-all test test-unit test-e2e test-all test-kernel test-lifecycle test-neighbours conformance endurance bench walk: export OVN_BUILD ?= source
 
 help: ## this list
@@ -79,7 +80,7 @@ test-unit: setup build ## run test/unit and test/integration; "npm test" runs te
 test-e2e: setup build ## run the end-to-end tests of "make test"
 	@$(TESTS) --tier e2e --tier kubernetes --tier kernel $(FILES)
 
-test-lifecycle: build ## follow a cluster of kind and kubeadm through its life, under traffic: install, join, drain, reset, power cut, upgrade, uninstall
+test-lifecycle: $(if $(RELEASE),node_modules/.package-lock.json,build) ## follow a cluster of kind and kubeadm through its life, under traffic: install, join, drain, reset, power cut, upgrade, uninstall; RELEASE=dist/release tests the files of a release
 	@node_modules/.bin/mocha --bail 'test/lifecycle/*.test.ts'
 
 test-release: node_modules/.package-lock.json ## after "make release": start its programs for arm64 under QEMU, and push and sign it on loopback

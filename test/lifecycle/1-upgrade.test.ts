@@ -1,48 +1,29 @@
 import assert from 'node:assert/strict';
-import { imageIn, worker } from './support/cluster.ts';
-import { until } from './support/progress.ts';
+import { artifacts } from './support/artifacts.ts';
+import { worker } from './support/cluster.ts';
+import { installPreviousRelease } from './support/previous-release.ts';
 import { chapter, step } from './support/story.ts';
-import {
-  assertOvnVersion,
-  assertReady,
-  currentImages,
-  inSystem,
-  install,
-  installPreviousRelease,
-} from './support/subnetes.ts';
+import { assertImages, assertOvnVersion, assertReady, install } from './support/subnetes.ts';
 import { assertNetworkOn, startTraffic, survives } from './support/traffic.ts';
 
-chapter('an upgrade from commit fdd602e on kind', () => {
+chapter('an upgrade from 0.4.0 on kind', () => {
   step('installs that release beside kube-proxy', async (cluster) => {
     assert.match(await installPreviousRelease(cluster), /the distribution is kind/);
     await startTraffic(cluster);
-    await assertOvnVersion(cluster, '25.03');
+    await assertOvnVersion(cluster, '26.03');
   });
 
-  step('replaces every program, and keeps OVN 25.03', async (cluster) => {
+  step('replaces every program, and keeps OVN 26.03', async (cluster) => {
     await startTraffic(cluster);
-    const archives = await currentImages('25.03');
-    await cluster.loadImages(archives, await cluster.nodes());
+    await artifacts.provideImages(cluster, '26.03');
     await survives(cluster, () => install(cluster));
-    // Two releases may share a tag, so only the IDs tell which one runs.
-    const current = (await Promise.all(archives.map(imageIn))).map(({ id }) => id);
-    await until('all containers run the new images', 60, async () => {
-      const running = await cluster.get('.items[*].status.containerStatuses[*].imageID', 'pods', inSystem);
-      assert.deepEqual(new Set(running), new Set(current));
-    });
-    await assertOvnVersion(cluster, '25.03');
-    await assertReady(cluster);
-    await assertNetworkOn(cluster, worker);
-    // That release did not mark its files with the cluster's identity. They must not be taken for another cluster's.
-    for (const node of await cluster.nodes())
-      assert.equal(await cluster.on(node, 'find', '/var/lib/subnetes', '-name', 'set-aside'), '');
-  });
-
-  step('moves to OVN 26.03 when it is asked to', async (cluster) => {
-    await cluster.loadImages(await currentImages('26.03'));
-    await survives(cluster, () => install(cluster, '--ovn-version=26.03'));
+    await assertImages(cluster, '26.03');
     await assertOvnVersion(cluster, '26.03');
     await assertReady(cluster);
+    await assertNetworkOn(cluster, worker);
+    // The files of that release must not be taken for another cluster's.
+    for (const node of await cluster.nodes())
+      assert.equal(await cluster.on(node, 'find', '/var/lib/subnetes', '-name', 'set-aside'), '');
   });
 
   step('refuses to go back to OVN 25.03', async (cluster) => {

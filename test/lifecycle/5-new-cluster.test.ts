@@ -1,20 +1,21 @@
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { artifacts } from './support/artifacts.ts';
 import { controlPlane, type KindCluster, machines, spare } from './support/cluster.ts';
 import { until } from './support/progress.ts';
 import { differences, nodeSettings } from './support/settings.ts';
 import { chapter, ensureThreeNodes, step } from './support/story.ts';
 import {
+  assertImages,
   assertMembers,
   assertOvnVersion,
-  currentImages,
   datapathFlags,
   inSystem,
   install,
-  subnetes,
+  uninstall,
 } from './support/subnetes.ts';
-import { assertNetworkOn, assertOnNetwork, startTraffic } from './support/traffic.ts';
+import { assertNetworkOn, assertOnNetwork, startTraffic, stopTraffic } from './support/traffic.ts';
 
 /** What the machines had before the installation. It is in a file, so that the steps can run in separate processes. */
 interface Baseline {
@@ -71,13 +72,14 @@ chapter('a new cluster on the old disks', () => {
   });
 
   step('gets OVN 26.03 by default, and a network beside kube-proxy', async (cluster) => {
-    await cluster.loadImages(await currentImages('26.03'));
+    await artifacts.provideImages(cluster, '26.03');
     const output = await install(cluster, ...datapathFlags);
     assert.match(output, /the distribution is kubeadm/);
     assert.match(output, /kube-proxy/);
     assert.match(output, /a test pod resolved a name with cluster DNS/);
     const controllers = '--selector=app.kubernetes.io/component=controller';
     assert.ok((await cluster.get('.items[*].spec.nodeName', 'pods', inSystem, controllers)).includes(controlPlane));
+    await assertImages(cluster, '26.03');
     await assertOvnVersion(cluster, '26.03');
     await assertMembers(cluster, [controlPlane]);
     await startTraffic(cluster);
@@ -92,15 +94,8 @@ chapter('a new cluster on the old disks', () => {
   });
 
   step("is uninstalled, and only the old cluster's files stay", async (cluster) => {
-    await cluster.kubectl('delete', 'pod/client', 'pod/server', 'service/server');
-    await subnetes(cluster, 'uninstall', '--yes');
-    const kinds = 'crds,clusterroles,clusterrolebindings,validatingadmissionpolicies,namespaces';
-    await until('its objects are gone', 60, async () =>
-      assert.doesNotMatch(await cluster.kubectl('get', kinds, '--output=name'), /subnetes/),
-    );
-    assert.doesNotMatch(String(await cluster.get('.items[*].metadata', 'nodes')), /subnetes\.io|autoscaler|karpenter/);
-    for (const machine of machines)
-      assert.equal(await cluster.on(machine, 'find', '/etc/cni', '/opt/cni', '-name', '*subnetes*'), '');
+    await stopTraffic(cluster);
+    await uninstall(cluster);
     assert.deepEqual(await databaseFiles(cluster), (await readBaseline(cluster)).databases);
   });
 

@@ -3,8 +3,9 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run } from '../../../tools/command.ts';
-import { kubeadmVersion } from '../../../tools/kind/kubeadm.ts';
+import { chosenKubeadm } from '../../../tools/kind/kubeadm.ts';
 import { nodeImage } from '../../../tools/kind/node-image.ts';
+import { wantsPrebuilt } from '../../../tools/kubernetes/prebuilt.ts';
 import { kernelDatapath } from '../../support/bed/datapath.ts';
 import type { Host } from './host.ts';
 import { progress, runAloud, until } from './progress.ts';
@@ -42,7 +43,12 @@ export class KindCluster {
     await this.host.run(['podman', 'load', '--input', image.archive]);
     const config = join(this.host.directory, 'kind.yaml');
     const template = await readFile(pathOf('kind.yaml'), 'utf8');
-    await writeFile(config, template.replace('PATCHES', JSON.stringify(pathOf('patches'))));
+    // Version 0.4.0 can't read the compressed watches of Kubernetes 1.37. The story's second cluster has them.
+    const gates = wantsPrebuilt() ? {} : { WatchListCompression: false };
+    await writeFile(
+      config,
+      template.replace('FEATURE_GATES', JSON.stringify(gates)).replace('PATCHES', JSON.stringify(pathOf('patches'))),
+    );
     const flags = [`--name=${clusterName}`, `--image=${image.name}`, `--config=${config}`, '--retain'];
     await runAloud(this.host.enter, ['kind', 'create', 'cluster', ...flags]);
     await this.host.run([
@@ -58,6 +64,11 @@ export class KindCluster {
   /** Runs a command as root on a machine, and returns its standard output. */
   on(machine: string, ...command: readonly string[]): Promise<string> {
     return this.host.run(['podman', 'exec', machine, ...command]);
+  }
+
+  async write(machine: string, path: string, input: string): Promise<void> {
+    const write = ['sh', '-ec', 'mkdir -p "$(dirname "$0")"; cat >"$0"', path];
+    await this.host.run(['podman', 'exec', '--interactive', machine, ...write], { input });
   }
 
   kubectl(...args: readonly string[]): Promise<string> {
@@ -96,8 +107,9 @@ export class KindCluster {
   /** Makes a new cluster with plain kubeadm, on machines that were reset. */
   async init(): Promise<void> {
     progress(`kubeadm init on ${controlPlane}`);
-    const input = (await readFile(pathOf('kubeadm.yaml'), 'utf8')).replace('KUBERNETES_VERSION', kubeadmVersion);
-    await this.host.run(['podman', 'exec', '--interactive', controlPlane, 'tee', '/root/kubeadm.yaml'], { input });
+    const { version } = await chosenKubeadm(progress);
+    const template = await readFile(pathOf('kubeadm.yaml'), 'utf8');
+    await this.write(controlPlane, '/root/kubeadm.yaml', template.replace('KUBERNETES_VERSION', version));
     await this.on(controlPlane, 'kubeadm', 'init', '--config=/root/kubeadm.yaml', skipPreflight);
     await writeFile(this.host.kubeconfig, await this.on(controlPlane, 'cat', '/etc/kubernetes/admin.conf'));
     await Promise.all([this.join(worker), this.join(spare)]);

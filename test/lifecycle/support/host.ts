@@ -1,20 +1,32 @@
 // The machine on which podman and kind run. It has its own network, mounts, processes and control groups, and no route to anywhere.
 import { existsSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type RunOptions, run, searchPath } from '../../../tools/command.ts';
+import { helmBinary } from '../../../tools/helm/build.ts';
 import { kindBinary } from '../../../tools/kind/build.ts';
-import { kubeadmPrograms } from '../../../tools/kind/kubeadm.ts';
+import { chosenKubeadm } from '../../../tools/kind/kubeadm.ts';
 import { installPackages } from '../../../tools/packages.ts';
 import { BedLedger } from '../../support/bed/bed-ledger.ts';
 import { Machine } from '../../support/bed/machine.ts';
 import { progress } from './progress.ts';
 
-const packages = ['podman', 'netavark', 'aardvark-dns', 'iptables', 'ethtool', 'catatonit', 'runc', 'curl'];
+const packages = [
+  'podman',
+  'netavark',
+  'aardvark-dns',
+  'iptables',
+  'ethtool',
+  'catatonit',
+  'runc',
+  'curl',
+  'docker-registry',
+  'skopeo',
+];
 const keptLabel = 'lifecycle';
 
 /** The host's address in the first network that podman creates. podman's name server listens there. */
-const bridgeAddress = '10.89.0.1';
+export const bridgeAddress = '10.89.0.1';
 
 const quote = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
 
@@ -24,6 +36,8 @@ export class Host {
   /** A script that runs its arguments on the host, or a shell without any. */
   readonly enter: string;
   readonly kubeconfig: string;
+  /** The first folder of the host's search path. */
+  readonly bin: string;
   readonly #ledger: BedLedger;
 
   private constructor(ledger: BedLedger) {
@@ -31,6 +45,7 @@ export class Host {
     this.directory = ledger.directory;
     this.enter = join(ledger.directory, 'enter');
     this.kubeconfig = join(ledger.directory, 'kubeconfig');
+    this.bin = join(ledger.directory, 'local/bin');
   }
 
   /** Returns the host that an earlier run has kept, if it still runs. */
@@ -42,8 +57,13 @@ export class Host {
   /** Installs what is missing, and starts a host. It ends with this process, unless {@link keep} is called. */
   static async start(): Promise<Host> {
     await installPackages(progress, packages);
-    const programFolders = [dirname(await kindBinary(progress)), await kubeadmPrograms(progress)];
+    const programFolders = [
+      dirname(await kindBinary(progress)),
+      dirname(await helmBinary(progress)),
+      (await chosenKubeadm(progress)).folder,
+    ];
     const host = new Host(BedLedger.create());
+    await mkdir(host.bin, { recursive: true });
     await host.#writeEnterScript(await host.#boot(), programFolders);
     await host.#configure();
     return host;
@@ -52,6 +72,12 @@ export class Host {
   /** Runs a command on the host, and returns its standard output. */
   async run(command: readonly string[], options: RunOptions = {}): Promise<string> {
     return (await run(this.enter, command, { timeout: 300_000, ...options })).stdout;
+  }
+
+  /** Starts a program that ends with the host at the latest, and returns its process id there. It logs to NAME.log in the host's folder. */
+  async startServer(name: string, command: readonly string[]): Promise<number> {
+    const log = join(this.directory, `${name}.log`);
+    return Number(await this.run(['sh', '-c', 'setsid "$@" </dev/null >"$0" 2>&1 & echo $!', log, ...command]));
   }
 
   keep(): void {
@@ -82,7 +108,7 @@ export class Host {
   /** The script starts from an empty environment, because kind and podman would hand the caller's proxies to the nodes. */
   async #writeEnterScript(machine: Machine, programFolders: readonly string[]): Promise<void> {
     const variables = [
-      `PATH=${[...programFolders, dirname(process.execPath), searchPath].join(':')}`,
+      `PATH=${[this.bin, ...programFolders, dirname(process.execPath), searchPath].join(':')}`,
       `HOME=${this.directory}`,
       `KUBECONFIG=${this.kubeconfig}`,
       'KIND_EXPERIMENTAL_PROVIDER=podman',

@@ -1,6 +1,7 @@
 # The first cluster of the story. Unlike that of "make kind" it has kube-proxy, and its third node joins later.
 kind: Cluster
 apiVersion: kind.x-k8s.io/v1alpha4
+featureGates: FEATURE_GATES
 networking:
   disableDefaultCNI: true
 nodes:

@@ -2,11 +2,12 @@
 // With KEEP=1 the cluster stays, and the next run with KEEP=1 goes on with it.
 import assert from 'node:assert/strict';
 import { newInstallationOvnVersion } from '../../../operator/install/ovn-versions.ts';
+import { artifacts } from './artifacts.ts';
 import { KindCluster, spare } from './cluster.ts';
 import { Host } from './host.ts';
 import { progress, runAloud } from './progress.ts';
 import { differences, sharedKernelSettings } from './settings.ts';
-import { assertReady, currentImages, datapathFlags, inSystem, install } from './subnetes.ts';
+import { assertReady, datapathFlags, inSystem, install } from './subnetes.ts';
 import { startTraffic } from './traffic.ts';
 
 /** Milliseconds for a step, which may have to compile OVN first. Each wait in it has a shorter deadline of its own. */
@@ -25,6 +26,7 @@ before('start the cluster', async function () {
   progress(`a shell with kubectl, kind and podman: ${cluster.host.enter}`);
   if (kept !== undefined) return;
   if (keep) cluster.host.keep();
+  await artifacts.installCommand(cluster);
   await cluster.create();
 });
 
@@ -61,7 +63,7 @@ export function step(title: string, body: (cluster: KindCluster) => Promise<void
 /** Installs Subnetes and starts the traffic, unless earlier steps have. This lets a step run alone. */
 export async function ensureInstalled(cluster: KindCluster): Promise<void> {
   if ((await cluster.kubectl('get', inSystem, 'daemonset/agent', '--ignore-not-found')) === '') {
-    await cluster.loadImages(await currentImages(newInstallationOvnVersion));
+    await artifacts.provideImages(cluster, newInstallationOvnVersion);
     await install(cluster, ...datapathFlags);
   }
   await startTraffic(cluster);

@@ -1,46 +1,48 @@
-// The command `subnetes` and its images, of this checkout and of the previous release.
+// Runs the command `subnetes`, and checks what it has installed.
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
 import type { Status } from '../../../operator/cli/commands/status.ts';
 import type { BundledOvnVersion } from '../../../operator/install/ovn-versions.ts';
-import { dist } from '../../../tools/bundles.ts';
-import { ownArchitecture } from '../../../tools/debian-programs.ts';
-import { ovnImage } from '../../../tools/ovn-image.ts';
 import { patient } from '../../../tools/patience.ts';
-import { productImage } from '../../../tools/product-image.ts';
 import { kernelDatapath } from '../../support/bed/datapath.ts';
-import { builtRelease } from '../../support/bed/release.ts';
+import { artifacts } from './artifacts.ts';
 import type { KindCluster } from './cluster.ts';
-import { progress, runAloud, until } from './progress.ts';
+import { runAloud, until } from './progress.ts';
 
 export const inSystem = '--namespace=subnetes-system';
 
 /** What a first installation must be told on this machine. */
 export const datapathFlags: readonly string[] = kernelDatapath ? [] : ['--datapath=userspace'];
 
-const command = dist('cli/subnetes.js');
-const timeout = `--timeout=${patient(5)}m`;
+export const timeout = `--timeout=${patient(5)}m`;
 
-/** Returns the archives of the two images that every node needs. */
-export async function currentImages(ovn: BundledOvnVersion): Promise<readonly [product: string, ovn: string]> {
-  return [(await productImage(progress)).archive, (await ovnImage(progress, ownArchitecture, ovn)).archive];
-}
-
-/** Runs this checkout's command, which must succeed, and returns all that it printed. */
+/** Runs the command, which must succeed, and returns all that it printed. */
 export function subnetes(cluster: KindCluster, ...args: readonly string[]): Promise<string> {
-  return runAloud(cluster.host.enter, ['node', command, ...args]);
+  return runAloud(cluster.host.enter, ['subnetes', ...args]);
 }
 
 export function install(cluster: KindCluster, ...flags: readonly string[]): Promise<string> {
   return subnetes(cluster, 'install', timeout, ...flags);
 }
 
-/** Installs commit fdd602e with its own command and images, and returns all that the command printed. */
-export async function installPreviousRelease(cluster: KindCluster): Promise<string> {
-  const folder = join(await builtRelease(3, progress), 'dist');
-  const archives = ['subnetes-image.tar', 'subnetes-ovn-image.tar'].map((file) => join(folder, file));
-  await cluster.loadImages(archives, await cluster.nodes());
-  return runAloud(cluster.host.enter, ['node', join(folder, 'cli/subnetes.js'), 'install', timeout, ...datapathFlags]);
+/** Uninstalls, and checks that no object and no CNI file stays. */
+export async function uninstall(cluster: KindCluster): Promise<void> {
+  await subnetes(cluster, 'uninstall', '--yes');
+  const kinds = 'crds,clusterroles,clusterrolebindings,validatingadmissionpolicies,namespaces';
+  await until('its objects are gone', 60, async () =>
+    assert.doesNotMatch(await cluster.kubectl('get', kinds, '--output=name'), /subnetes/),
+  );
+  assert.doesNotMatch(String(await cluster.get('.items[*].metadata', 'nodes')), /subnetes\.io|autoscaler|karpenter/);
+  for (const node of await cluster.nodes())
+    assert.equal(await cluster.on(node, 'find', '/etc/cni', '/opt/cni', '-name', '*subnetes*'), '');
+}
+
+/** Waits until all containers run the images under test. Two builds may share a tag, so only the IDs tell which one runs. */
+export async function assertImages(cluster: KindCluster, ovn: BundledOvnVersion): Promise<void> {
+  const expected = new Set(await artifacts.imageIds(cluster, ovn));
+  await until(`all containers run ${[...expected].join(' or ')}`, 60, async () => {
+    const running = await cluster.get('.items[*].status.containerStatuses[*].imageID', 'pods', inSystem);
+    assert.deepEqual(new Set(running), expected);
+  });
 }
 
 /** Waits until `subnetes status` finds everything Ready. */
@@ -51,7 +53,7 @@ export async function assertReady(cluster: KindCluster): Promise<void> {
 /** Waits until both databases serve, with members on exactly these nodes and nothing left to do. */
 export async function assertMembers(cluster: KindCluster, nodes: readonly string[]): Promise<void> {
   await until(`the databases are on ${nodes.join(', ')}`, 300, async () => {
-    const status = await cluster.host.run(['node', command, 'status', '--wait', '--timeout=1m', '--output=json']);
+    const status = await cluster.host.run(['subnetes', 'status', '--wait', '--timeout=1m', '--output=json']);
     const { clusters } = (JSON.parse(status) as Status).database;
     assert.ok(clusters, 'the status names no bundled databases');
     for (const { serves, members, activities } of [clusters.northbound, clusters.southbound])

@@ -37,6 +37,15 @@ export async function startTraffic(cluster: KindCluster): Promise<void> {
   await assertTrafficFlows(cluster);
 }
 
+export async function stopTraffic(cluster: KindCluster): Promise<void> {
+  await cluster.kubectl('delete', 'pod/client', 'pod/server', 'service/server');
+}
+
+/** Replaces the pods of cluster DNS, which lose their network when Subnetes is uninstalled. */
+export async function recreateDnsPods(cluster: KindCluster): Promise<void> {
+  await cluster.kubectl('delete', 'pods', '--namespace=kube-system', '--selector=k8s-app=kube-dns', '--wait=false');
+}
+
 /** Starts a pod, and waits until it answers. It takes Node.js from the image of the installed agent. */
 export async function runPod(cluster: KindCluster, name: string, nodeName: string, target = ''): Promise<void> {
   const [image] = await cluster.get('.spec.template.spec.containers[0].image', inSystem, 'daemonset/agent');
