@@ -9,9 +9,13 @@ TIME := TIMEFORMAT='  %Rs'; time
 TESTS := $(RUN) test/support/run/run-tests.ts
 
 # The quick targets take a Kubernetes that others have compiled. The tests and the demo run the OVN that is published, with its patches.
-setup test test-unit test-e2e test-kernel test-neighbours walk: export KUBERNETES ?= prebuilt
+demo setup test test-unit test-e2e test-kernel test-neighbours walk: export KUBERNETES ?= prebuilt
 test-lifecycle: export KUBERNETES ?= $(if $(RELEASE),pinned,prebuilt)
-demo setup setup-all test test-unit test-e2e test-all test-kernel test-lifecycle test-neighbours conformance endurance bench walk: export OVN_BUILD ?= source
+setup setup-all test test-unit test-e2e test-all test-kernel test-lifecycle test-neighbours conformance endurance bench walk: export OVN_BUILD ?= source
+demo: export OVN_BUILD ?= quick
+# Go's compiler and Kubernetes then spend less time on collecting garbage.
+demo: export GOGC ?= 300
+demo: export PATH := $(CURDIR)/dist/demo-programs:$(PATH)
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -104,9 +108,13 @@ walk: setup build ## make random changes on a cluster and check packets, rows an
 
 demo: ## bring up a Kubernetes cluster of three nodes, apply the examples, show what reaches what; it stays up until make demo-down
 	@sh tools/demo/needs.sh
-	@$(MAKE) --no-print-directory --silent node_modules/.package-lock.json
-	@KUBERNETES=$${KUBERNETES:-prebuilt} $(RUN) tools/demo/setup.ts
-	@KUBERNETES=$${KUBERNETES:-prebuilt} $(RUN) examples/demo.ts
+	@$(MAKE) --no-print-directory --silent --jobs=2 node_modules/.package-lock.json go-library
+	@$(RUN) tools/demo/setup.ts
+	@$(RUN) examples/demo.ts
+
+# npm leaves a processor idle. Go meanwhile compiles what the CNI plugin and the demo's server import, with their flags.
+go-library:
+	@CGO_ENABLED=0 GOFLAGS= go build -trimpath net encoding/json
 
 demo-down: node_modules/.package-lock.json ## remove the demo
 	@$(RUN) test/support/run/sweep.ts demo
@@ -132,4 +140,4 @@ sweep: node_modules/.package-lock.json ## remove test beds that crashed runs or 
 clean: ## remove what make built in this folder (the cache outside stays)
 	@rm -rf dist
 
-.PHONY: help kind lock release endurance image setup setup-all build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle test-release test-neighbours conformance walk demo demo-down bench sweep clean
+.PHONY: help kind lock release endurance image setup setup-all build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle test-release test-neighbours conformance walk demo go-library demo-down bench sweep clean

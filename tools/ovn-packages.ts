@@ -14,11 +14,14 @@ export const ovnPrograms: readonly string[] = [
   'usr/lib/openvswitch-switch/ovs-vswitchd',
 ];
 
-/** What the variable OVN_BUILD asks for. The packages of 26.03 are those of Debian unstable, so only tests and the demo take them. */
-export function chosenOvnBuild(environment: NodeJS.ProcessEnv = process.env): 'source' | 'packages' {
+/**
+ * What the variable OVN_BUILD asks for. The packages of 26.03 are those of Debian unstable, so only tests and the demo take them.
+ * `quick` is the demo's default: like `source`, but it compiles with little optimisation unless the cache has the optimised build.
+ */
+export function chosenOvnBuild(environment: NodeJS.ProcessEnv = process.env): 'source' | 'quick' | 'packages' {
   const wanted = environment.OVN_BUILD || 'packages';
-  if (wanted !== 'source' && wanted !== 'packages')
-    throw new Error(`OVN_BUILD=${wanted} is not known; set OVN_BUILD to source or packages`);
+  if (wanted !== 'source' && wanted !== 'quick' && wanted !== 'packages')
+    throw new Error(`OVN_BUILD=${wanted} is not known; set OVN_BUILD to source, quick or packages`);
   return wanted;
 }
 
@@ -28,7 +31,8 @@ export function ovnPackages(
   architecture: Architecture = ownArchitecture,
   log: (line: string) => void = () => {},
 ): Promise<DebianPrograms> {
-  if (version === '26.03' && chosenOvnBuild() === 'source') return compiledOvn(architecture, log);
+  if (version === '26.03' && chosenOvnBuild() !== 'packages')
+    return compiledOvn(architecture, log, chosenOvnBuild() === 'quick');
   return DebianPrograms.of(`ovn-${version}`, log, architecture);
 }
 
@@ -37,6 +41,6 @@ export function usedOvnVersion(
   version: BundledOvnVersion,
   environment: NodeJS.ProcessEnv = process.env,
 ): BundledOvnVersion {
-  if (version !== '26.03' || chosenOvnBuild(environment) === 'source') return version;
+  if (version !== '26.03' || chosenOvnBuild(environment) !== 'packages') return version;
   return debianInputs().usesFallback('ovn-26.03', 'amd64') ? '25.03' : version;
 }

@@ -7,33 +7,30 @@ import { findProgram } from './download.ts';
 
 const withoutServices = fileURLToPath(new URL('without-services.sh', import.meta.url));
 
-/** Packages that the demo needs, by the names that Debian and Ubuntu share: what the agent calls, runc, and tools. */
+/** What the demo takes from the machine. Debian and Ubuntu have these names in their main archives. All else is unpacked from the lock. */
 export const demoPackages: readonly string[] = [
-  ...Object.keys(agentPrograms),
-  ...['tcpdump', 'iperf3', 'socat', 'openssl', 'python3', 'ca-certificates', 'binutils', 'xz-utils'],
-  // For the packages that are unpacked beside the system.
-  'debian-archive-keyring',
-  // Real nodes (containerd itself is unpacked beside the system), and what goes into the container images.
-  ...[
-    'runc',
-    'catatonit',
-    'bash',
-    'dash',
-    'coreutils',
-    'curl',
-    'netcat-openbsd',
-    'bind9-dnsutils',
-    'grep',
-    'sed',
-    'hostname',
-  ],
-  // A collector of flows.
-  'nfdump',
+  ...['iproute2', 'procps', 'mount', 'curl', 'ca-certificates'],
+  ...['openssl', 'python3', 'binutils', 'xz-utils'],
+];
+
+/** What the compilation of OVN needs beside a compiler. */
+export const buildPackages: readonly string[] = [
+  'make',
+  'autoconf',
+  'automake',
+  'libtool',
+  'pkgconf',
+  'python3',
+  'dpkg-dev',
 ];
 
 /** Debian packages of the tests: also the oldest supported OVN and Open vSwitch (other versions are unpacked beside them), and etcd. */
 export const packages: readonly string[] = [
   ...demoPackages,
+  ...Object.keys(agentPrograms),
+  ...['tcpdump', 'iperf3', 'socat', 'nfdump', 'debian-archive-keyring'],
+  // Real nodes (containerd itself is unpacked beside the system), and what goes into the container images.
+  ...['runc', 'catatonit', 'netcat-openbsd', 'bind9-dnsutils'],
   ...['openvswitch-switch', 'openvswitch-common', 'openvswitch-pki', 'ovn-central', 'ovn-host', 'ovn-common'],
   ...['etcd-server', 'wget', 'bind9-host', 'mawk', 'nfdump-sflow', 'dnsmasq-base'],
   // The topology page is tested in a browser.
@@ -41,7 +38,7 @@ export const packages: readonly string[] = [
   // Guests load their modules with the programs of this machine.
   'kmod',
   // The compilation of OVN would install these itself, and could start only after that second run of apt-get.
-  ...['autoconf', 'automake', 'libtool'],
+  ...buildPackages,
 ];
 
 /** The packages among `wanted` that are not installed. */
@@ -59,7 +56,9 @@ export async function missingPackages(wanted: readonly string[] = packages): Pro
   );
   // Docker's package containerd.io has a runc, and conflicts with the package of that name.
   if (findProgram('runc') !== undefined) installed.add('runc');
-  return wanted.filter((name) => !installed.has(name));
+  // On Ubuntu 22.04, pkgconf conflicts with the package pkg-config, which does the same.
+  if (findProgram('pkg-config') !== undefined) installed.add('pkgconf');
+  return [...new Set(wanted)].filter((name) => !installed.has(name));
 }
 
 /**

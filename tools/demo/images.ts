@@ -5,33 +5,36 @@ import { fileURLToPath } from 'node:url';
 import { cachedFolder } from '../cached-folder.ts';
 import { buildStatic } from '../cni-plugin.ts';
 import { corednsBinary } from '../coredns/build.ts';
-import { findProgram } from '../download.ts';
+import { DebianPrograms } from '../debian-programs.ts';
 import { writeImageArchive } from '../image-archive.ts';
-import { alias, copyPrograms, makeRoot } from '../image-root.ts';
+import { alias, makeRoot } from '../image-root.ts';
 import { type ContainerImages, workloadImage } from '../images.ts';
 
-/** Programs of this machine for people who enter a pod. By name, because distributions put them into different packages. */
+/** Programs for people who enter a pod. */
 const tools = 'bash dash curl dig ping ip ss nc.openbsd iperf3 hostname grep sed cat ls env head seq sleep sort uniq';
 
 const pause = 'docker.io/library/subnetes-demo-pause:1';
 
 /** Finds or makes the images. They stay in the user's cache folder. */
 export async function demoImages(log: (line: string) => void): Promise<ContainerImages> {
-  const paths = tools.split(' ').map(systemProgram);
-  const [catatonit, coredns] = [systemProgram('catatonit'), await corednsBinary(log)];
+  const [debian, coredns] = await Promise.all([DebianPrograms.of('demo', log), corednsBinary(log)]);
   const code = ['images.ts', 'server/main.go', '../image-root.ts', '../image-archive.ts'];
   const recipe = await Promise.all([
     ...code.map((name) => readFile(new URL(name, import.meta.url), 'utf8')),
-    ...[...paths, catatonit, coredns].map(async (path) => `${path} ${(await stat(path)).mtimeMs}`),
+    debian.key,
+    `${coredns} ${(await stat(coredns)).mtimeMs}`,
   ]);
   const folder = await cachedFolder('demo-images', recipe.join('\n'), async (result, work) => {
     const started = performance.now();
     log("images of the demo's pods: making them (once) …");
     const [sandbox, root] = [join(work, 'pause'), join(work, 'tools')];
     await mkdir(sandbox);
-    await copyFile(catatonit, join(sandbox, 'pause'));
+    await copyFile(join(debian.tree, 'usr/bin/catatonit'), join(sandbox, 'pause'));
     await makeRoot(root);
-    await copyPrograms(root, paths);
+    await debian.copyPrograms(
+      root,
+      tools.split(' ').map((name) => `usr/bin/${name}`),
+    );
     await alias(root, 'sh', 'dash');
     await alias(root, 'nc', 'nc.openbsd');
     await copyFile(coredns, join(root, 'coredns'));
@@ -44,10 +47,4 @@ export async function demoImages(log: (line: string) => void): Promise<Container
     log(`images of the demo's pods: ready after ${((performance.now() - started) / 1000).toFixed(1)} s`);
   });
   return { archive: join(folder, 'images.tar'), pause, agnhost: workloadImage, shell: workloadImage };
-}
-
-function systemProgram(name: string): string {
-  const path = findProgram(name, '/usr/bin:/bin:/usr/sbin:/sbin');
-  if (path === undefined) throw new Error(`${name} is not installed; "make demo" installs it`);
-  return path;
 }

@@ -21,6 +21,9 @@ if [ "$(uname -sm)" != 'Linux x86_64' ] || ! has apt-get; then
   lacks 'It needs Debian or Ubuntu on x86-64. On other systems, use "make kind": docs/start/kind.md.'
   exit 1
 fi
+# containerd and runc use the machine's C library.
+at_least "$(getconf GNU_LIBC_VERSION 2>/dev/null)" 2 34 ||
+  lacks 'It needs glibc 2.34 or later, as in Debian 12 and Ubuntu 22.04. On older systems, use "make kind": docs/start/kind.md.'
 at_least "$(node --version 2>/dev/null)" 20 19 && has npm ||
   lacks 'It needs Node.js 20.19 or later, with npm: https://nodejs.org/en/download'
 at_least "$(go version 2>/dev/null)" 1 24 ||

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { cachePath, madeOnce } from '../cached-folder.ts';
+import { run } from '../command.ts';
 import { type DebianArchives, downloadFile, MissingInputError, machineArchives } from './debian-archives.ts';
 import { DebianIndex, UnresolvableError } from './debian-index.ts';
 import {
@@ -118,7 +119,7 @@ export class DebianInputs {
 
   async #findSubstitute(name: string, architecture: string, missing: MissingInputError): Promise<Substitute> {
     const { set, packages: locked } = this.#locked(name, architecture);
-    this.#index ??= this.#options.archives().then((archives) => new DebianIndex(archives));
+    this.#index ??= this.#archivesWithKeys().then((archives) => new DebianIndex(archives));
     try {
       const packages = Object.values((await (await this.#index).resolve(set, architecture)).packages);
       const label = (each: LockedPackage): string => `${each.name} ${each.version}`;
@@ -130,6 +131,22 @@ export class DebianInputs {
       const reason = `${error.message}, and ${missing.message}`;
       if (set.fallback === undefined) throw new MissingInputError(`${name}: ${reason}. ${cure}`);
       return { message: `using the packages of ${set.fallback} instead, because ${reason}` };
+    }
+  }
+
+  /** Ubuntu has no keys of Debian, or outdated ones. So the locked keys check the package lists, unless they are gone too. */
+  async #archivesWithKeys(): Promise<DebianArchives> {
+    const archives = await this.#options.archives();
+    if (this.#options.sets.keyring === undefined) return archives;
+    const { packages } = this.#locked('keyring', 'amd64');
+    try {
+      const tree = await madeOnce(join(this.#options.cache, 'keyring', contentKey(packages)), async (folder) => {
+        for (const file of await this.download(packages)) await run('dpkg-deb', ['--extract', file, folder]);
+      });
+      return { ...archives, trust: `signed-by=${tree}/usr/share/keyrings/debian-archive-keyring.gpg` };
+    } catch (error) {
+      if (error instanceof MissingInputError) return archives;
+      throw error;
     }
   }
 

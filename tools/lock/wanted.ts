@@ -101,6 +101,14 @@ export const debianSets = {
     dependencies: 'all',
   },
   'qemu-user': { suite: 'trixie', packages: ['qemu-user'] },
+  // The runc of Debian 12 also runs with the C library of Ubuntu 22.04.
+  demo: programs('bookworm', [
+    ...['runc', 'catatonit', 'socat', 'iperf3', 'curl', 'netcat-openbsd', 'bind9-dnsutils', 'bind9-libs'],
+    ...['bash', 'dash', 'coreutils', 'grep', 'sed', 'hostname', 'iproute2', 'iputils-ping'],
+  ]),
+  // Its other libraries only draw graphs.
+  nfdump: { suite: 'bookworm', packages: ['nfdump', 'libc6', 'libbz2-1.0'] },
+  keyring: { suite: 'trixie', packages: ['debian-archive-keyring'] },
   bird: programs('trixie', ['bird2']),
   testpmd: programs('trixie', ['dpdk-dev', 'busybox-static', ...dpdkDrivers(['virtio', 'af-packet'])]),
   'cni-plugins': programs('bookworm', ['containernetworking-plugins', 'coreutils', 'dash', 'iptables']),

@@ -1,5 +1,5 @@
 // OVN 26.03 and Open vSwitch, compiled from the locked sources against the libraries of Debian stable.
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { CommandError, run } from '../command.ts';
 import { type Architecture, DebianPrograms, ownArchitecture, tuples } from '../debian-programs.ts';
 import { debianPackages, type FetchedSet } from '../lock/debian.ts';
 import { fingerprint } from '../lock/lock-file.ts';
-import { installPackages } from '../packages.ts';
+import { buildPackages, installPackages } from '../packages.ts';
 import { addPackage } from './package.ts';
 import { unpackSources, unpackSysroot } from './unpack.ts';
 
@@ -25,28 +25,44 @@ export const ovnRecipe: readonly string[] = [
     .map((name) => join(dirname(script), name)),
 ];
 
-const builds = new Map<Architecture, Promise<DebianPrograms>>();
+const quickFlags = join(dirname(script), 'quick.mk');
 
-/** Finds or compiles the programs. They are laid out as unpacked packages, among the other packages of their image. */
-export function compiledOvn(architecture: Architecture, log: Log): Promise<DebianPrograms> {
+const builds = new Map<string, Promise<DebianPrograms>>();
+
+/**
+ * Finds or compiles the programs. They are laid out as unpacked packages, among the other packages of their image.
+ * @param allowsQuick whether a build with little optimisation will do. It has a cache entry of its own.
+ */
+export function compiledOvn(architecture: Architecture, log: Log, allowsQuick = false): Promise<DebianPrograms> {
+  const name = `${architecture} ${allowsQuick}`;
   const build =
-    builds.get(architecture) ??
-    debianPackages('ovn-sources', log, 'source').then((sources) => compiledFrom(sources, architecture, log));
-  builds.set(architecture, build);
+    builds.get(name) ??
+    debianPackages('ovn-sources', log, 'source').then((sources) =>
+      compiledFrom(sources, architecture, log, allowsQuick),
+    );
+  builds.set(name, build);
   return build;
 }
 
 /** Finds or compiles the programs of these sources. */
-export async function compiledFrom(sources: FetchedSet, architecture: Architecture, log: Log): Promise<DebianPrograms> {
+export async function compiledFrom(
+  sources: FetchedSet,
+  architecture: Architecture,
+  log: Log,
+  allowsQuick = false,
+): Promise<DebianPrograms> {
   const sysroot = await debianPackages('ovn-sysroot', log, architecture);
-  const runtime = await DebianPrograms.of('ovn-runtime', log, architecture);
   // Only what reaches the compiler is in the key, so a changed comment compiles nothing.
   const texts = await Promise.all(ovnRecipe.map((file) => readFile(file, 'utf8')));
   const commands = texts.join('').replace(/^\s*# .*\n/gm, '');
-  const key = fingerprint([sources.key, sysroot.key, commands]);
-  const compiled = await madeOnce(cachePath('ovn-compiled', `${architecture}-${key}`), (result, work) =>
-    compile({ sources, sysroot, architecture }, result, work, log),
-  );
+  const optimised = fingerprint([sources.key, sysroot.key, commands]);
+  const folderOf = (key: string): string => cachePath('ovn-compiled', `${architecture}-${key}`);
+  const isQuick = allowsQuick && !existsSync(folderOf(optimised));
+  const key = isQuick ? `quick-${fingerprint([optimised, await readFile(quickFlags, 'utf8')])}` : optimised;
+  const [compiled, runtime] = await Promise.all([
+    madeOnce(folderOf(key), (result, work) => compile({ sources, sysroot, architecture, isQuick }, result, work, log)),
+    DebianPrograms.of('ovn-runtime', log, architecture),
+  ]);
   const tree = await madeOnce(`${runtime.tree}-${key}`, async (folder, work) => {
     await run('cp', ['--archive', '--link', `${runtime.tree}/.`, folder]);
     await unpackSources(sources, work, log);
@@ -55,24 +71,35 @@ export async function compiledFrom(sources: FetchedSet, architecture: Architectu
   return new DebianPrograms(tree, architecture);
 }
 
+interface Compilation {
+  readonly sources: FetchedSet;
+  readonly sysroot: FetchedSet;
+  readonly architecture: Architecture;
+  readonly isQuick: boolean;
+}
+
 async function compile(
-  { sources, sysroot, architecture }: { sources: FetchedSet; sysroot: FetchedSet; architecture: Architecture },
+  { sources, sysroot, architecture, isQuick }: Compilation,
   result: string,
   work: string,
   log: Log,
 ): Promise<void> {
   const tuple = tuples[architecture];
   const compiler = architecture === ownArchitecture ? 'gcc' : `gcc-${tuple.replace('_', '-')}`;
-  await installPackages(log, [compiler, 'make', 'autoconf', 'automake', 'libtool', 'pkgconf', 'python3']);
+  await installPackages(log, [compiler, ...buildPackages]);
   const started = performance.now();
   const say = (text: string): void => log(`OVN for ${architecture}: ${text}`);
   const seconds = (): string => ((performance.now() - started) / 1000).toFixed(0);
-  say('compiling it with Open vSwitch (once, about 5 minutes on two cores) …');
+  say(`compiling it with Open vSwitch (once, about ${isQuick ? 2 : 4} minutes on two idle cores) …`);
   const progress = setInterval(() => say(`still compiling after ${seconds()} s …`), 60_000);
   try {
     await unpackSources(sources, work, log);
     await unpackSysroot(sysroot, work);
-    await run('sh', [script, tuple, result], { cwd: work, timeout: 7_200_000 });
+    await run('sh', [script, tuple, result], {
+      cwd: work,
+      env: { MAKEFILES: isQuick ? quickFlags : '' },
+      timeout: 7_200_000,
+    });
     say(`ready after ${seconds()} s`);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;

@@ -36,6 +36,7 @@ describe('on another machine', () => {
       uname: 'echo Linux x86_64',
       'apt-get': '',
       node: 'echo v22.1.0',
+      getconf: 'echo glibc 2.35',
       npm: '',
       go: 'echo go version go1.24rc1 linux/amd64',
       id: 'echo 0',
@@ -56,6 +57,7 @@ describe('on another machine', () => {
     for (const [expected, programs] of Object.entries({
       'use "make kind"': { uname: 'echo Darwin arm64' },
       'Debian or Ubuntu': { 'apt-get': undefined },
+      'glibc 2.34': { getconf: 'echo glibc 2.31' },
       'Go 1.24': { go: 'echo go version go1.22.2 linux/amd64' },
       '--privileged': { unshare: 'exit 1' },
       'max_user_instances=1024': { stat: 'echo cgroup2fs', cat: 'echo 128' },

@@ -4,7 +4,8 @@ import { readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { CommandError, run } from '../../../tools/command.ts';
+import { CommandError, run, searchPath } from '../../../tools/command.ts';
+import { hostPrograms } from '../../../tools/demo/host-programs.ts';
 
 const demo = fileURLToPath(new URL('../../../examples/demo.ts', import.meta.url));
 
@@ -15,7 +16,7 @@ describe('make demo', function () {
 
   it('applies the examples, and every proof holds', async () => {
     const { stdout } = await run(process.execPath, ['--import', 'tsx', demo, '--once'], {
-      env,
+      env: { ...env, PATH: `${await hostPrograms(console.error)}:${searchPath}` },
       timeout: 600_000,
     }).catch((error: unknown) =>
       assert.fail(error instanceof CommandError ? `${error.message}\n${error.stdout}` : String(error)),
