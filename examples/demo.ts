@@ -12,10 +12,8 @@ import { apiVersion } from '../src/api/group.ts';
 import { Bed } from '../test/support/bed/bed.ts';
 import { Cluster, defaultNetworkConfig } from '../test/support/bed/cluster.ts';
 import { clusterDns } from '../test/support/bed/cluster-dns.ts';
-import {
-  clusterNetworkPolicyCrd,
-  clusterNetworkPolicyCrdName,
-} from '../test/support/bed/cluster-network-policy-crd.ts';
+import { clusterNetworkPolicyCrd } from '../test/support/bed/cluster-network-policy-crd.ts';
+import type { KubeObject } from '../test/support/bed/kube-api.ts';
 import { assertReaches } from '../test/support/packets/traffic.ts';
 import { dist } from '../tools/bundles.ts';
 import { demoImages } from '../tools/demo/images.ts';
@@ -45,26 +43,41 @@ import { workloadImage } from './workload.ts';
 // A test gives its demo another label, so that it replaces none that somebody uses.
 const label = process.env.DEMO_LABEL ?? 'demo';
 const logFile = process.env.DEMO_LOG ?? dist('demo.log');
-const screen = new Screen(logFile);
+const screen = Screen.withLog(logFile);
 
 const once = process.argv.includes('--once');
 const before = once ? [] : await Bed.sweep({ label });
 if (before.length > 0) screen.progress(`Removed the earlier demo (${before.join(', ')}).`);
 
-screen.progress('Starting a Kubernetes cluster of three nodes on this machine. The demo takes two to three minutes.');
+screen.progress(
+  'Starting a Kubernetes cluster of three nodes on this machine. With the checks, that takes about 2 minutes on two idle cores.',
+);
 screen.progress(`Every command and its output goes to ${logFile}`);
 // The pods of "subnetes capture" and "subnetes check" use the product's image.
 const images = { ownImages: await demoImages(screen.progress), preloaded: [productImage] };
 // "subnetes top" asks the agents at the port that they have in an installation.
 const agent = { healthPort: healthPorts.agent };
-const options = { nodes: 3, kubelets: true, external: true, agent, controller: { supervised: true } } as const;
+const options = {
+  nodes: 3,
+  kubelets: true,
+  installsEarly: true,
+  external: true,
+  agent,
+  controller: { supervised: true },
+} as const;
 // With the settings of "subnetes install", the guides work here as they are written.
 const networkConfig = { ...usualNetwork(defaultNetworkConfig.serviceCidrs) };
-const cluster = await Cluster.up({ ...options, networkConfig, ...images, log: screen.step }).catch((error: unknown) => {
-  screen.announce(`\nThe cluster did not come up: ${error instanceof Error ? error.message : String(error)}`);
-  screen.announce('Nothing of it is left. A machine that is busy with other things may have been too slow: try again.');
-  process.exit(1);
-});
+// Kubernetes itself has no ClusterNetworkPolicy.
+const definitions = [clusterNetworkPolicyCrd];
+const cluster = await Cluster.up({ ...options, networkConfig, definitions, ...images, log: screen.step }).catch(
+  (error: unknown) => {
+    screen.announce(`\nThe cluster did not come up: ${error instanceof Error ? error.message : String(error)}`);
+    screen.announce(
+      'Nothing of it is left. A machine that is busy with other things may have been too slow: try again.',
+    );
+    process.exit(1);
+  },
+);
 const { bed } = cluster;
 const [router, visitor, flows] = await Promise.all([startCampus(bed), startVisitor(bed), startCollector(bed)]);
 const bird = await startRouter(bed);
@@ -88,64 +101,96 @@ async function tell(): Promise<number> {
   if (bed.images.agnhost !== workloadImage)
     throw new Error(`the nodes have ${bed.images.agnhost}: name it in examples/workload.ts and run make generate`);
   await applyExamples();
-  const nodesAndPods = await cluster.kubectl('get', 'nodes,pods', '-o', 'wide');
-  screen.command('kubectl get nodes,pods -o wide', withoutLast(nodesAndPods));
-  for (const kinds of ['vpc,vsub,vaddr', 'vpeer,vpcclaims', 'vprov,vgw,vout,vqos,vmir'])
-    screen.command(`kubectl get ${kinds} -A`, await cluster.kubectl('get', kinds, '-A'));
-  const pods = await runningPods(bed);
+  const [pods] = await Promise.all([runningPods(bed), showObjects()]);
   screen.progress(`${pods.size} pods are running. Checking each feature with real packets:`);
   let unmet = 0;
-  for (const [name, claim, check] of features((name) => pods.get(name) ?? missing(name)))
-    unmet += await screen.feature(name, claim, check);
+  for (const round of rounds((name) => pods.get(name) ?? missing(name)))
+    for (const result of await Promise.allSettled(round.map(checkInOrder))) {
+      if (result.status === 'rejected') throw result.reason;
+      unmet += result.value;
+    }
   await goWrong();
   screen.progress(unmet === 0 ? 'All checks passed.' : `${unmet} of the checks failed.`);
   if (!once) await goOn();
   return unmet;
 }
 
-/** A feature's name, what its checks prove, and a function that runs the checks and returns how many failed. */
-type Feature = readonly [name: string, claim: string, check: () => Promise<number>];
+async function showObjects(): Promise<void> {
+  const nodesAndPods = await cluster.kubectl('get', 'nodes,pods', '-o', 'wide');
+  screen.command('kubectl get nodes,pods -o wide', withoutLast(nodesAndPods));
+  for (const kinds of ['vpc,vsub,vaddr', 'vpeer,vpcclaims', 'vprov,vgw,vout,vqos,vmir'])
+    screen.command(`kubectl get ${kinds} -A`, await cluster.kubectl('get', kinds, '-A'));
+}
 
-function features(pod: Pods): readonly Feature[] {
-  return [
-    ['Pod network', 'pods reach each other over IPv4 and IPv6', () => prove(screen, reachable(bed, pod))],
-    ['Second interface', 'one pod is connected to two Vpcs', async () => prove(screen, await attached(bed, pod))],
-    ['Isolation', 'other Vpcs and private Subnets are unreachable', () => prove(screen, unreachable(bed, pod))],
-    ['Vpc peering', 'two peered Vpcs reach each other', async () => prove(screen, await joined(cluster, pod))],
+/** A feature's name, what its checks prove, and a function that runs the checks and returns how many failed. */
+type Feature = readonly [name: string, claim: string, check: (out: Screen) => Promise<number>];
+
+/** Features that are checked one after the other. Those that change or watch the same pods or hosts are in one sequence. */
+type Sequence = readonly Feature[];
+
+async function checkInOrder(sequence: Sequence): Promise<number> {
+  let unmet = 0;
+  for (const feature of sequence) unmet += await screen.feature(...feature);
+  return unmet;
+}
+
+/** The sequences of a round run side by side, because most checks wait: for silence, or for a measurement. */
+function rounds(pod: Pods): readonly (readonly Sequence[])[] {
+  const basics: Sequence = [
+    ['Pod network', 'pods reach each other over IPv4 and IPv6', (out) => prove(out, reachable(bed, pod))],
+    ['Second interface', 'one pod is connected to two Vpcs', async (out) => prove(out, await attached(bed, pod))],
+  ];
+  const vpcs: Sequence = [
+    ['Isolation', 'other Vpcs and private Subnets are unreachable', (out) => prove(out, unreachable(bed, pod))],
+    ['Vpc peering', 'two peered Vpcs reach each other', async (out) => prove(out, await joined(cluster, pod))],
+    ['Traffic mirroring', 'tcpdump sees only the mirrored pod', (out) => mirror(out, pod)],
+  ];
+  const services: Sequence = [
     [
       'Services',
       'a Service follows its pods, without kube-proxy',
-      () => scaleAndServe(cluster, screen, pod('cafe/guest-0')),
+      (out) => scaleAndServe(cluster, out, pod('cafe/guest-0')),
     ],
-    ['NetworkPolicy', 'a label opens and closes a port', () => closeAndOpen(cluster, screen, pod('bank/vault-0'))],
+  ];
+  const bank: Sequence = [
+    ['NetworkPolicy', 'a label opens and closes a port', (out) => closeAndOpen(cluster, out, pod('bank/vault-0'))],
+    ['Diagnostics', 'trace and flows name the policy that drops a packet', (out) => inspect(cluster, out)],
+  ];
+  const policies: Sequence = [
     [
       'ClusterNetworkPolicy',
       "the admin's rules take precedence",
-      () => overrule(cluster, screen, pod('plant/press-0')),
+      (out) => overrule(cluster, out, pod('plant/press-0')),
     ],
-    ['Domain names', 'a pod reaches only the allowed domain', () => byName(cluster, screen)],
-    ['Security groups', 'one group admits another', () => admitGroup(cluster, screen, pod('payroll/wages-0'))],
-    ['Egress', 'pods leave with the address of a node or a Gateway', () => prove(screen, leaving(bed, pod, router))],
+    ['Security groups', 'one group admits another', (out) => admitGroup(cluster, out, pod('payroll/wages-0'))],
+  ];
+  const outside: Sequence = [
+    ['Domain names', 'a pod reaches only the allowed domain', (out) => byName(cluster, out)],
+    ['Egress', 'pods leave with the address of a node or a Gateway', (out) => prove(out, leaving(bed, pod, router))],
     ['Ingress', 'an external host reaches a floating IP and a load balancer', enter],
-    ['BGP', 'a router learns addresses and reaches them', () => announced(cluster, screen, bird)],
+    ['BGP', 'a router learns addresses and reaches them', (out) => announced(cluster, out, bird)],
     [
       'Virtual IPs',
       'a pod holds a virtual IP and acts as a router',
-      async () => prove(screen, await privateCloud(bed, pod('branch/desk-0').run)),
+      async (out) => prove(out, await privateCloud(bed, pod('branch/desk-0').run)),
     ],
-    ['Gateway failover', 'a standby node takes over from a failed node', () => failOver(pod)],
-    ['Rate limits', 'a QoSPolicy slows a running pod from 30 to 10 Mbit/s', () => limit(pod)],
-    ['Traffic mirroring', 'tcpdump sees only the mirrored pod', () => mirror(pod)],
+  ];
+  const studio: Sequence = [
+    ['Rate limits', 'a QoSPolicy slows a running pod from 30 to 10 Mbit/s', (out) => limit(out, pod)],
     [
       'Flow export',
       'an IPFIX collector receives flow records',
-      () => toldFlows(flows, screen, pod('studio/edit-0'), pod('studio/edit-1')),
+      (out) => toldFlows(flows, out, pod('studio/edit-0'), pod('studio/edit-1')),
     ],
-    ['Diagnostics', 'trace and flows name the policy that drops a packet', () => inspect(cluster, screen)],
   ];
+  // This kills a node's switch, so nothing runs beside it.
+  const failover: Sequence = [
+    ['Gateway failover', 'a standby node takes over from a failed node', (out) => failOver(out, pod)],
+  ];
+  return [[basics], [vpcs, services, bank, policies, outside, studio], [failover]];
 }
 
-async function enter(): Promise<number> {
+async function enter(screen: Screen): Promise<number> {
   const service = ['-n', 'store', 'service/till'];
   await cluster.kubectl('wait', '--for=jsonpath={.status.loadBalancer.ingress}', '--timeout=30s', ...service);
   const external = await cluster.kubectl('get', ...service, '-o', 'jsonpath={.status.loadBalancer.ingress[0].ip}');
@@ -154,9 +199,6 @@ async function enter(): Promise<number> {
 
 async function applyExamples(): Promise<void> {
   screen.progress('The cluster is up. Applying the examples …');
-  await cluster.apply(clusterNetworkPolicyCrd);
-  await cluster.wait(`crd/${clusterNetworkPolicyCrdName}`, 'condition=Established');
-  screen.step('the definition of ClusterNetworkPolicy is installed: it is not in Kubernetes itself');
   // To validate, kubectl parses the OpenAPI document again for each object. The tests validate the examples.
   const files = (await allExamples()).flatMap(({ yaml }) => ['-f', yaml]);
   const applied = await cluster.kubectl('apply', ...files, '--validate=false');
@@ -167,18 +209,30 @@ async function applyExamples(): Promise<void> {
   await cluster.apply(plainPod('hello-1', 'n1'), plainPod('hello-2', 'n2'), ...clusterDns(bed.images.agnhost));
   screen.step('and pods default/hello-1 and hello-2, with nothing written for them: NetworkConfig default is enough');
   await cluster.kubectl('rollout', 'status', '--timeout=120s', 'deployment/web', '-n', 'cafe');
-  await cluster.kubectl('wait', '--for=condition=Ready', '--timeout=120s', 'pods', '-A', '--all');
+  await allReady(['pods'], 120);
   screen.step('every pod is Ready, CoreDNS too');
-  const ready = ['wait', '--for=condition=Ready', '--timeout=60s', '-A', '--all'];
-  await cluster.kubectl(
-    ...ready,
-    'vpcclaims,vpcs,vpcpeerings,subnets,ips,providernetworks.subnetes.io,gateways.subnetes.io,egresses,qospolicies',
+  const kinds = 'vpcclaims vpcs vpcpeerings subnets ips providernetworks gateways egresses qospolicies'.split(' ');
+  await allReady(
+    kinds.map((kind) => `${kind}.subnetes.io`),
+    60,
   );
   screen.step('every VpcClaim, Vpc, VpcPeering, Subnet, IP, ProviderNetwork, Gateway, Egress and QoSPolicy is Ready');
 }
 
+/** Like "kubectl wait --all", which spends 0.2 s on each object even if it is Ready. */
+async function allReady(kinds: readonly string[], seconds: number): Promise<void> {
+  const deadline = screen.seconds + patient(seconds);
+  for (const kind of kinds) {
+    const { items } = JSON.parse(await cluster.kubectl('get', kind, '-A', '-o', 'json')) as { items: KubeObject[] };
+    for (const { metadata } of items) {
+      const left = Math.max(1, Math.ceil((deadline - screen.seconds) / patient(1)));
+      await cluster.wait(`${kind}/${metadata.name}`, 'condition=Ready', left, '-n', metadata.namespace ?? 'default');
+    }
+  }
+}
+
 /** The node that carries a Gateway's traffic dies, and traffic goes on; answers how much of that was not so. */
-async function failOver(pod: Pods): Promise<number> {
+async function failOver(screen: Screen, pod: Pods): Promise<number> {
   const active = (node: string) =>
     cluster.wait('gateway.subnetes.io/lab-edge', `jsonpath={.status.activeNode}=${node}`, 60);
   const gateway = async () =>
@@ -201,7 +255,7 @@ async function failOver(pod: Pods): Promise<number> {
 }
 
 /** A pod is limited while it runs. */
-async function limit(pod: Pods): Promise<number> {
+async function limit(screen: Screen, pod: Pods): Promise<number> {
   const [edit0, edit1, archive] = [pod('studio/edit-0'), pod('studio/edit-1'), pod('studio/archive-0')];
   const before = await prove(screen, [sends(edit0, edit1, 30, 'before: the ceiling of its Subnet, 30M')]);
   await cluster.kubectl('label', 'pod', '-n', 'studio', 'edit-0', 'app=render', '--overwrite');
@@ -215,7 +269,7 @@ async function limit(pod: Pods): Promise<number> {
 }
 
 /** A tenant's mirror waits for the admin's permission, and then shows the packets of its pod and no others. */
-async function mirror(pod: Pods): Promise<number> {
+async function mirror(screen: Screen, pod: Pods): Promise<number> {
   const session = ['mirrorsession/look', '-n', 'clinic'];
   screen.command('kubectl get vmir -n clinic', await cluster.kubectl('get', 'vmir', '-n', 'clinic'));
   const message = `jsonpath={.status.conditions[?(@.type=="Ready")].message}`;
@@ -253,9 +307,11 @@ async function goWrong(): Promise<void> {
 async function goOn(): Promise<void> {
   const folder = join(bed.directory, 'bin');
   await mkdir(folder);
-  const nbctl = findProgram('ovn-nbctl', bed.ovn.env.PATH);
-  const commands = { subnetes: dist('cli/subnetes.js'), kubectl: await kubectlProgram(), 'ovn-nbctl': nbctl };
-  for (const [name, path] of Object.entries(commands)) if (path) await symlink(path, join(folder, name));
+  // The guides use these, and "make demo" does not install them on the machine.
+  const tools = ['ovn-nbctl', 'tcpdump', 'nfdump', 'nfcapd', 'ping'];
+  const commands = new Map(tools.map((name) => [name, findProgram(name, bed.ovn.env.PATH)]));
+  commands.set('subnetes', dist('cli/subnetes.js')).set('kubectl', await kubectlProgram());
+  for (const [name, path] of commands) if (path) await symlink(path, join(folder, name));
   const outside = bed.external.underlayHost;
   screen.announce(`
 Try this next, as root. docs/start/tour.md explains these commands and more.

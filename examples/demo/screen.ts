@@ -2,22 +2,19 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 
 export class Screen {
-  readonly #started = performance.now();
-  readonly #file: string;
+  readonly #print: (text: string) => void;
   readonly #show: (line: string) => void;
-  /** The details of the current feature, which the terminal gets only if a check fails. */
-  #details: string[] = [];
+  readonly #started: number;
 
-  /** @param show writes one line to the terminal */
-  constructor(file: string, show: (line: string) => void = console.log) {
-    this.#file = file;
+  private constructor(print: (text: string) => void, show: (line: string) => void, started: number) {
+    this.#print = print;
     this.#show = show;
-    writeFileSync(file, '');
+    this.#started = started;
   }
 
-  #print(text: string): void {
-    this.#details.push(text);
-    appendFileSync(this.#file, `${text}\n`);
+  static withLog(file: string): Screen {
+    writeFileSync(file, '');
+    return new Screen((text) => appendFileSync(file, `${text}\n`), console.log, performance.now());
   }
 
   #timed(text: string): string {
@@ -33,16 +30,19 @@ export class Screen {
   /** Announces a step, with the time since the start. */
   readonly progress = (text: string): void => this.announce(this.#timed(text));
 
-  /** Runs the checks of one feature, and announces the result. Like `check`, it returns the number of failed checks. */
-  async feature(name: string, claim: string, check: () => Promise<number>): Promise<number> {
-    this.heading(name);
-    this.#details = [];
+  /**
+   * Runs the checks of one feature, and announces the result. Like `check`, it returns the number of failed checks.
+   * Features run side by side, so each writes to a screen of its own. The terminal gets these details only if a check fails.
+   */
+  async feature(name: string, claim: string, check: (screen: Screen) => Promise<number>): Promise<number> {
+    const details: string[] = [];
     let failed = 1;
     try {
-      failed = await check();
+      failed = await check(new Screen((text) => details.push(text), this.#show, this.#started));
       return failed;
     } finally {
-      const details = [...this.#details];
+      this.heading(name);
+      for (const text of details) this.#print(text);
       this.progress(failed === 0 ? `✓ ${name.padEnd(22)}${claim}` : `✗ ${name} failed:`);
       if (failed > 0) for (const text of details) this.#show(text);
     }

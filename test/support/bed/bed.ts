@@ -37,6 +37,8 @@ export interface BedOptions {
   readonly underlayMtu?: number;
   /** Start a Kubernetes API server as well, with a Node object per node. */
   readonly kubernetes?: boolean;
+  /** Apply the operator's manifests while the nodes start. */
+  readonly installsEarly?: boolean;
   /** Path of another etcd than the machine's for that API server, 3.5 or later. */
   readonly etcd?: string;
   /** Soft limit of that API server's memory. The default is too low for thousands of pods. */
@@ -423,6 +425,9 @@ export class Bed {
             ...(options.etcd === undefined ? {} : { etcd: options.etcd }),
             ...(options.memoryLimit === undefined ? {} : { memoryLimit: options.memoryLimit }),
             ...(kubelet === undefined ? {} : { clusterEtcd: join(kubelet.runtime.bin, 'etcd') }),
+          }).then(async (started) => {
+            if (options.installsEarly === true) await started.install();
+            return started;
           })
         : undefined,
       Central.start({ manifest, root, netns: underlay, ...(authority === undefined ? {} : { authority }) }),

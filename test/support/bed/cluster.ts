@@ -115,7 +115,7 @@ export class Cluster {
         log(`controller and agents run as pods after ${Math.round(performance.now() - started)} ms`);
         return new Cluster(bed, undefined, new Map(), new Map());
       }
-      await bed.kube.install();
+      if (options.installsEarly !== true) await bed.kube.install();
       const { networkConfig = defaultNetworkConfig, definitions = [] } = options;
       if (definitions.length > 0) {
         await applyTo(bed, definitions);
