@@ -187,7 +187,8 @@ function rounds(pod: Pods): readonly (readonly Sequence[])[] {
   const failover: Sequence = [
     ['Gateway failover', 'a standby node takes over from a failed node', (out) => failOver(out, pod)],
   ];
-  return [[basics], [vpcs, services, bank, policies, outside, studio], [failover]];
+  // A measured rate needs free processors, so only pings run beside it.
+  return [[basics, studio], [vpcs, services, bank, policies, outside], [failover]];
 }
 
 async function enter(screen: Screen): Promise<number> {
