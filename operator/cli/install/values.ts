@@ -53,9 +53,18 @@ export interface ValueFlags {
   readonly retryPeriod?: number;
 }
 
-/** Name and tag of the image in a registry. */
-export const imageIn = (registry: string, name = 'subnetes'): string =>
-  `${registry.replace(/\/+$/, '')}/${name}:${packageFile.version}`;
+/** People copy the names of registries and images from browsers, Helm and skopeo, but a kubelet takes no URL. */
+const withoutScheme = (name: string): string => name.trim().replace(/^(https?|oci|docker):\/\//, '');
+
+/** Name and tag of the image in a registry. @throws UsageError */
+export function imageIn(registry: string, name = 'subnetes'): string {
+  const prefix = withoutScheme(registry).replace(/\/+$/, '');
+  if (!/^[\w.:[\]-]+(\/[a-z0-9._-]+)*$/.test(prefix))
+    throw new UsageError(
+      `--registry "${registry}" is not valid: write HOST/PATH with a lower-case path and without a tag, such as registry.example/net`,
+    );
+  return `${prefix}/${name}:${packageFile.version}`;
+}
 
 /** The flags by the names of their values, or of their fields in NetworkConfig. */
 const flagOfField: Readonly<Record<string, string>> = {
@@ -80,7 +89,7 @@ export function settingsOfFlags(flags: ValueFlags): InstallSettings {
   const settings = present({
     nodes: flags.nodes,
     role: flags.secondary ? 'Secondary' : undefined,
-    image: image ?? (registry === undefined ? undefined : imageIn(registry)),
+    image: image !== undefined ? withoutScheme(image) : registry === undefined ? undefined : imageIn(registry),
     imagePullSecrets: flags.imagePullSecret?.map((name) => ({ name })),
     apiServer,
     insecureOvsdbTcp,

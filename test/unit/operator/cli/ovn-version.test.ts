@@ -13,7 +13,9 @@ describe('subnetes install --ovn-version', () => {
     assert.equal(imageOf({ ovnVersion }), `${usual}-26.03`);
     assert.equal(imageOf({ ovnVersion }, `${usual}-26.03`), `${usual}-26.03`);
     assert.equal(imageOf({ ovnVersion }, `r.example:5000/${usual}`), `r.example:5000/${usual}-26.03`);
-    assert.equal(imageOf({ ovnVersion, registry: 'r.example' }, 'mine:latest'), `r.example/${usual}-26.03`);
+    for (const registry of ['r.example', 'https://r.example/', 'oci://r.example'])
+      assert.equal(imageOf({ ovnVersion, registry }, 'mine:latest'), `r.example/${usual}-26.03`);
+    assert.throws(() => imageOf({ registry: 'r.example/net:1.0' }), /write HOST\/PATH/);
     assert.equal(imageOf({ ovnVersion: '25.03' }, `${usual}-26.03`), usual);
   });
 
