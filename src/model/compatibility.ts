@@ -103,7 +103,7 @@ const table = {
   },
   exposedNodePorts: {
     since: '0.4.6',
-    old: "The pods of a private Vpc reach its NodePorts at the address of every node, even with exposedNodeSelector. OVN needs forwarding rules for each pair of a Service and a node.",
+    old: 'The pods of a private Vpc reach its NodePorts at the address of every node, even with exposedNodeSelector. OVN needs forwarding rules for each pair of a Service and a node.',
     new: 'With exposedNodeSelector, the pods reach these NodePorts only at the selected nodes, as external clients do.',
     before: 'Pods that call such a NodePort at an unselected node must use the ClusterIP instead.',
   },
