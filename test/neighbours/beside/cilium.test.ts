@@ -214,6 +214,7 @@ for (const [title, values] of Object.entries(configurations))
       assert.match(said, /pods 10\.0\.0\.0\/8; Services 10\.96.*reached each other over net1/s);
       assert.equal(said.includes('cni.exclusive'), isExclusive, said);
       assert.equal(openPorts.test(said), bypassesNftables, said);
+      assert.equal(await cluster.kubectl('get', 'vpcs,vsub,ips', '-A', '-o', 'name'), '');
       await allGoOn();
     });
 

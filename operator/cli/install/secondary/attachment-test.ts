@@ -95,6 +95,12 @@ export async function testAttachedPods(
   } finally {
     await removeAll(api);
   }
+  // "subnetes status" would fail because of the test's objects. The Vpc is the last of them to go.
+  await waitUntil('the removal of the test network', patience, async () =>
+    (await api.find(kinds.Vpc, name))
+      ? { state: '', trouble: { gravity: 'usual', message: `Vpc ${name} is still being deleted` } }
+      : { result: undefined },
+  );
 }
 
 /** Starts a server on each node. A server that lacks its interface exits. */
