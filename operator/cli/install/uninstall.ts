@@ -2,8 +2,8 @@
 
 import { createInterface } from 'node:readline/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { inUseFinalizer, kinds, type NodeNetwork, systemNamespace } from '../../../src/api/index.ts';
-import { v1Type } from '../../../src/kube/built-in.ts';
+import { defaultName, inUseFinalizer, kinds, type NodeNetwork, systemNamespace } from '../../../src/api/index.ts';
+import { deployments, v1Type } from '../../../src/kube/built-in.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
 import type { JobObject } from '../../../src/kube/objects.ts';
 import { attachmentDefinitions } from '../../../src/model/kubernetes/multus.ts';
@@ -14,6 +14,7 @@ import { confirmationAnnotation, confirmationValue, removal } from '../../instal
 import { type InstallSettings, installs, isBundled } from '../../install/settings.ts';
 import { selectorText } from '../../ovn/databases/selector.ts';
 import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
+import { databaseRecord } from '../cluster/bundled-databases.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isDown, isOwn, nodeNames } from '../cluster/node-states.ts';
@@ -67,6 +68,10 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
       merged(await nodesInConfig(api), await settingsInForce(api), settingsOfFlags(flags)),
       role,
     );
+    if (!isBundled(settings.ovn) && (await hasLostBundledOvn(api)))
+      throw new UsageError(
+        'nothing was changed: the pods of the bundled OVN are gone, as after "helm uninstall", and the nodes can\'t be cleaned without them. Install the chart again with the same values, and then run "subnetes uninstall"',
+      );
     const ownsNetwork = installs(settings, 'mainInterface');
     const all = await listNodes(api, settings);
     if (flags.node)
@@ -148,6 +153,16 @@ async function cleanAllFormerNodes(
       `${nodeNames(former)} could not be cleaned in time, so unused files of Subnetes may stay there`,
     );
   }
+}
+
+/** `helm uninstall` leaves the databases' record and the NetworkConfig. An interrupted run of this command deletes that object before OVN. */
+async function hasLostBundledOvn(api: Api): Promise<boolean> {
+  const [{ plans }, config, controller] = await Promise.all([
+    databaseRecord(api),
+    api.find(kinds.NetworkConfig, defaultName),
+    api.find(deployments, 'controller', systemNamespace),
+  ]);
+  return plans !== undefined && config !== undefined && controller === undefined;
 }
 
 /** After `helm uninstall`, only the NetworkConfig still says to which nodes the installation was confined. */

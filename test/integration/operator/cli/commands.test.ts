@@ -244,6 +244,12 @@ describe('subnetes', function () {
     assert.match((await subnetes(['status'])).stdout, /controller: host-1 leads, as a process beside the cluster/);
   });
 
+  it('does not start to uninstall without the pods of the bundled OVN', async () => {
+    await api.kubectl('-n subnetes-system create configmap ovn-databases --from-literal=plans={}'.split(' '));
+    assert.match((await subnetes(['uninstall', '--yes'])).stderr, /nothing was changed.*Install the chart again/);
+    await api.kubectl('-n subnetes-system delete configmap ovn-databases'.split(' '));
+  });
+
   it('expects nothing of objects in which agents keep what they know', async () => {
     const names = { apiVersion: 'subnetes.io/v1alpha1', kind: 'NodeNames', metadata: { name: 'n1' }, spec: {} };
     const file = join(folder, 'names.json');
