@@ -109,6 +109,17 @@ export async function testPods(
   } finally {
     await removeTestObjects(api);
   }
+  await awaitRemoval(api, name, patience);
+}
+
+/** Waits until a test's IPs and Vpc are gone. Until then, `subnetes status` would fail, and `subnetes plan` would show their deletion. */
+export function awaitRemoval(api: Api, name: string, patience: Patience): Promise<void> {
+  return waitUntil("the removal of the test's objects", patience, async () => {
+    const ips = await api.listAll<KubeObject>(kinds.IP, { namespace });
+    const left = ips.find(({ metadata }) => metadata.name.startsWith(name)) ?? (await api.find(kinds.Vpc, name));
+    if (left === undefined) return { result: undefined };
+    return { state: '', trouble: { gravity: 'usual', message: `${left.metadata.name} is still being deleted` } };
+  });
 }
 
 /** The Service, and a policy that outvotes a default deny of the namespace or of the baseline tier. */

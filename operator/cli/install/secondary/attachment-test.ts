@@ -29,7 +29,7 @@ import { embedded } from '../../embedded.ts';
 import { UsageError } from '../../errors.ts';
 import { progress } from '../../report.ts';
 import { reportedProblem } from '../own-conditions.ts';
-import { removeTestObjects, startPods, surroundings, testLabels } from '../pod-test.ts';
+import { awaitRemoval, removeTestObjects, startPods, surroundings, testLabels } from '../pod-test.ts';
 import { pathsToTest, testNodes } from '../pod-test-paths.ts';
 
 /** Runs the test and removes what it made. @throws UsageError that names the first cause */
@@ -95,12 +95,7 @@ export async function testAttachedPods(
   } finally {
     await removeAll(api);
   }
-  // "subnetes status" would fail because of the test's objects. The Vpc is the last of them to go.
-  await waitUntil('the removal of the test network', patience, async () =>
-    (await api.find(kinds.Vpc, name))
-      ? { state: '', trouble: { gravity: 'usual', message: `Vpc ${name} is still being deleted` } }
-      : { result: undefined },
-  );
+  await awaitRemoval(api, name, patience);
 }
 
 /** Starts a server on each node. A server that lacks its interface exits. */
