@@ -61,7 +61,7 @@ export function disconnection(
   if (!hasFeature(world, 'hybridOverlay'))
     return {
       reason: 'NotConnected',
-      message: `Subnetes does not run on node ${node}, so a pod there has no interface in a Vpc. ${placementAdvice(world)}`,
+      message: `Subnetes does not run on node ${node}, so a pod there has no working interface in a Vpc. ${placementAdvice(world)}`,
     };
   const config = objects?.get(`NetworkConfig/${defaultName}`) as NetworkConfig | undefined;
   const said = config?.status?.hybridOverlay?.omitted?.find(({ name }) => name === node);

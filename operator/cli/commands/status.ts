@@ -101,6 +101,10 @@ const statusViews = featureViews.flatMap((view) => view.status ?? []);
 const shownProblems = 10;
 const pageSize = 1000;
 
+const unfinishedUninstallation = 'an uninstallation has begun: finish it with "subnetes uninstall"';
+
+const isScaledToZero = ({ kind, wanted }: Rollout): boolean => kind === 'Deployment' && wanted === 0;
+
 interface Observed extends KubeObject {
   readonly status?: { readonly conditions?: readonly Condition[]; readonly databaseSchema?: string };
 }
@@ -144,9 +148,12 @@ export async function readStatus(api: Api): Promise<Status> {
   const nodeList = allNodes.filter(isOwn);
   const workloads = [...controllers, ...agents]
     .map(rolloutOf)
-    .filter((each) => each.name !== removalName && !isIdle(each));
+    .filter((each) => each.name !== removalName && !isIdle(each))
+    .map((each) => (isScaledToZero(each) ? { ...each, done: false } : each));
   const programs =
     workloads.length > 0 ? workloads : await processesOf(api, lease as Lease | undefined, nodeList.length);
+  const uninstalling = (await unlessForbidden(isUninstalling(api))) === true;
+  if (programs.length === 0 && uninstalling) throw new UsageError(unfinishedUninstallation);
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
   const { total, notReady, expired, addresses, ipsBySubnet, problems, all } = await readObjects(
@@ -186,7 +193,6 @@ export async function readStatus(api: Api): Promise<Status> {
     {},
     ...(await Promise.all(statusChecks.map((each) => each.read(context)))),
   );
-  const uninstalling = (await unlessForbidden(isUninstalling(api))) === true;
   const watchProblem = leadersWatchProblem(lease as Lease | undefined);
   return {
     ...(uninstalling && { uninstalling }),
@@ -194,6 +200,7 @@ export async function readStatus(api: Api): Promise<Status> {
       !uninstalling &&
       programs.every(({ done }) => done) &&
       watchProblem === undefined &&
+      database.stale.connection === undefined &&
       isSettled &&
       statusViews.every((view) => view.isReady?.(summaries) ?? true) &&
       nodesNotReady.length === 0 &&
@@ -312,7 +319,7 @@ export function screen(status: Status): string {
       '\n',
     );
   const lines = [
-    ...(status.uninstalling ? [line(false, 'an uninstallation has begun: finish it with "subnetes uninstall"')] : []),
+    ...(status.uninstalling ? [line(false, unfinishedUninstallation)] : []),
     ...programLines,
     ...(status.watchProblem
       ? [line(false, `the controller does not follow the cluster: it ${status.watchProblem}`)]
@@ -359,7 +366,10 @@ function clusterLines(clusters: Both<Summary> | undefined, staleBecause: string 
   });
 }
 
-function programLine({ name, kind, ready, wanted, done }: Rollout, leader: string | undefined): string {
+function programLine(program: Rollout, leader: string | undefined): string {
+  const { name, kind, ready, wanted, done } = program;
+  if (isScaledToZero(program))
+    return `${name}: scaled to 0 replicas: run "kubectl -n ${systemNamespace} scale deployment/${name} --replicas 1"`;
   if (kind === 'Process') {
     if (name !== 'controller') return `${name}: ${ready} of ${wanted} nodes have one, as a process beside the cluster`;
     return done

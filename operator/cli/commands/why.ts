@@ -1,10 +1,11 @@
 /** `subnetes why`: the first cause why an object is not Ready, or how the network of a running pod is made up. */
 
-import type { Condition } from '../../../src/api/index.ts';
+import { type Condition, systemNamespace } from '../../../src/api/index.ts';
 import { splitId } from '../../../src/explain/causes.ts';
 import type { ConditionsView } from '../../../src/explain/feature-view.ts';
 import { featureViews } from '../../../src/explain/features/index.ts';
 import { type Explanation, why } from '../../../src/explain/why.ts';
+import { type Lease, leases } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
@@ -13,7 +14,8 @@ import { isMachine } from '../cluster/machines.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { idOf, objectsBehind } from '../object-names.ts';
-import { type Format, marked, result } from '../report.ts';
+import { type Format, marked, progress, result } from '../report.ts';
+import { isAbandoned } from './stale-reports.ts';
 
 /** Flags of the command. */
 export interface WhyFlags extends ClusterFlags {
@@ -26,6 +28,8 @@ export async function explainObject(words: readonly string[], flags: WhyFlags): 
   const named = idOf(words, namespaceOf(flags), 'why');
   const api = new Api(await connectionOf(flags));
   try {
+    if (isAbandoned((await unlessForbidden(api.find(leases, 'controller', systemNamespace))) as Lease | undefined))
+      progress('warning', 'no controller is at work, so recent changes are not in force: see "subnetes status"');
     const [alone] = featureViews.flatMap((view) => view.byConditions?.[splitId(named)[0]] ?? []);
     if (alone) {
       const found = await explainByConditions(api, named, alone);

@@ -45,6 +45,13 @@ export const besideView: FeatureView<BesideSummary, { readonly beside?: BesidePo
     },
     lines: ({ beside }) => (beside ? podLines(beside) : []),
   },
+  faults: {
+    Pod(cluster, key) {
+      const pod = podBeside(cluster.world, key);
+      const missed = pod && absentAttachments(cluster, pod).find((each) => !isOnRequest(each));
+      return missed && { reason: 'NotRequested', message: `The pod runs without ${missed.spec.interface}.` };
+    },
+  },
   dependencies: {
     // An interface without an address waits for its fixed IP or for its NetworkAttachment.
     Pod(world, key) {
@@ -71,21 +78,23 @@ function podBeside(world: World<Inputs>, key: string): Inputs['Pod'] | undefined
   return pod && !pod.hostNetwork && !pod.terminal ? pod : undefined;
 }
 
+/** Whether a pod has an address for an interface, but not the interface. */
+const isReserved = (cluster: KnownCluster, pod: Inputs['Pod'], name: string): boolean =>
+  conditionOf(cluster, `IP/${ipOfPod(cluster.world, pod.meta, name)}`, 'Ready')?.reason === 'NotRequested';
+
+const absentAttachments = (cluster: KnownCluster, pod: Inputs['Pod']): readonly Inputs['NetworkAttachment'][] =>
+  attachmentsFor(cluster.world, pod).filter(({ spec }) => isReserved(cluster, pod, spec.interface));
+
 function interfacesOf(cluster: KnownCluster, key: string, pod: Inputs['Pod']): BesidePod {
   const { world } = cluster;
-  const attachments = attachmentsFor(world, pod);
-  const isReserved = (name: string): boolean =>
-    conditionOf(cluster, `IP/${ipOfPod(world, pod.meta, name)}`, 'Ready')?.reason === 'NotRequested';
-  const absent = attachments
-    .filter(({ spec }) => isReserved(spec.interface))
-    .map((each) => [
-      each.spec.interface,
-      isOnRequest(each)
-        ? `the pod has not asked Multus for NetworkAttachment ${each.meta.name}`
-        : `the pod started without NetworkAttachment ${each.meta.name}. Recreate the pod to add the interface`,
-    ]);
+  const absent = absentAttachments(cluster, pod).map((each) => [
+    each.spec.interface,
+    isOnRequest(each)
+      ? `the pod has not asked Multus for NetworkAttachment ${each.meta.name}`
+      : `the pod started without NetworkAttachment ${each.meta.name}. Recreate the pod to add the interface`,
+  ]);
   const networks = [...interfaceNetworks(world, key)]
-    .filter(([name]) => !isReserved(name))
+    .filter(([name]) => !isReserved(cluster, pod, name))
     .map(([name, network]) => {
       const routes = world.get('IP', ipOfPod(world, pod.meta, name) ?? '')?.attachment?.routes ?? [];
       return [name, { ...network, routes: routes.map(({ destination }) => destination) }];
@@ -93,7 +102,7 @@ function interfacesOf(cluster: KnownCluster, key: string, pod: Inputs['Pod']): B
   return {
     networks: Object.fromEntries(networks),
     absent: Object.fromEntries(absent),
-    isSelected: attachments.length > 0,
+    isSelected: attachmentsFor(world, pod).length > 0,
   };
 }
 

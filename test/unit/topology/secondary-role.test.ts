@@ -5,6 +5,7 @@ import { stringify } from 'yaml';
 import { ipStep } from '../../../src/allocation/lifecycle.ts';
 import { apiVersion } from '../../../src/api/index.ts';
 import { changeViolations } from '../../../src/api/validate.ts';
+import { why } from '../../../src/explain/why.ts';
 import { report } from '../../../src/kinds/network-attachment/report.ts';
 import { idOf, ownKind } from '../../../src/manifests/complete.ts';
 import { readManifest } from '../../../src/manifests/documents.ts';
@@ -162,6 +163,7 @@ describe('beside another network plugin', () => {
       .apply(`${service()} ${ownLabel}`, attachment('services: [db]'));
     assert.deepEqual(history.status('NetworkAttachment/t/lan').pods, { attached: 1, pending: 1, shadowed: 0 });
     assert.match(history.says('IP/t/plain-net1'), /^NotRequested: .* Recreate the pod/);
+    assert.equal(why(history.now, 'Pod/t/plain')?.causes[0]?.message, 'The pod runs without net1.');
     const readers = history.apply(
       'IP t/public {subnet: campus, floating: true, interface: net1, target: {kind: Pod, name: plain}}',
       'SecurityGroup t/a {podSelector: {}}',

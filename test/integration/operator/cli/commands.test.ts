@@ -210,6 +210,13 @@ describe('subnetes', function () {
     assert.match((await subnetes(['status'])).stdout, /agent\.resources\.requests\.memory: 100Mi \(now 20Mi/);
   });
 
+  it('does not take a controller without replicas for a healthy one', async () => {
+    await api.kubectl('-n subnetes-system scale deployment/controller --replicas=0'.split(' '));
+    const status = JSON.stringify({ status: { observedGeneration: 99 } });
+    await api.kubectl([...'-n subnetes-system patch deployment/controller --subresource=status -p'.split(' '), status]);
+    assert.match((await subnetes(['status'])).stdout, /✘ controller: scaled to 0 replicas/);
+  });
+
   it('keeps the uninstallation off a node that is down, does not wait for its pods, and shows in the status', async () => {
     const inSystem = (...args: readonly string[]) => api.kubectl(['-n', 'subnetes-system', ...args]);
     const status = { conditions: [{ type: 'Ready', status: 'Unknown' }] };
@@ -225,6 +232,8 @@ describe('subnetes', function () {
     assert.doesNotMatch(await inSystem('get', 'pods'), /stuck/);
     assert.match(await inSystem('get', 'job/uninstall', '-o', 'jsonpath={..matchFields}'), /NotIn.*dead/);
     assert.match((await subnetes(['status'])).stdout, /an uninstallation has begun/);
+    await inSystem('delete', 'deployments,daemonsets', '--field-selector=metadata.name!=uninstall');
+    assert.match((await subnetes(['status'])).stderr, /an uninstallation has begun/);
     await inSystem('delete', 'job/uninstall', 'daemonset/uninstall', 'node/dead');
   });
 
@@ -242,6 +251,10 @@ describe('subnetes', function () {
     await writeFile(file, JSON.stringify(lease));
     await api.kubectl(['create', '-f', file]);
     assert.match((await subnetes(['status'])).stdout, /controller: host-1 leads, as a process beside the cluster/);
+    const why = async () => (await subnetes(['why', 'vconf', 'default'])).stderr;
+    assert.doesNotMatch(await why(), /no controller/);
+    await api.kubectl('-n subnetes-system patch lease/controller -p {"spec":{"holderIdentity":""}}'.split(' '));
+    assert.match(await why(), /no controller is at work/);
   });
 
   it('does not start to uninstall without the pods of the bundled OVN', async () => {
