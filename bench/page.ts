@@ -37,7 +37,7 @@ const sections: Readonly<Record<string, readonly Paragraph[]>> = {
       item: 'beside',
       what: /^An unrelated pod/,
       text: ({ ours, baseline }) =>
-        `Subnetes can also [run beside another plugin](../install/beside.md), and give selected pods a second interface. Beside the reference plugins, a pod in a namespace that did not use Subnetes was Ready after **${ours}**. In the same run, such a pod was Ready after ${baseline} without Subnetes.`,
+        `Subnetes can also [run beside another plugin](../install/beside.md), and give selected pods a second interface. Beside the reference plugins, a pod in a namespace that did not use Subnetes was Ready after **${ours}**. Where Subnetes was not installed at all, a pod was Ready after ${baseline} in the same run.`,
     },
   ],
   'How fast is the traffic?': [
