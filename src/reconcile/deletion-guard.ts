@@ -44,12 +44,13 @@ export class DeletionGuard {
     this.#seenDeleted.delete(owner);
   }
 
-  /** Notes that an owner is gone. `seen` is whether its deletion was watched; otherwise it is missing in a list. */
-  gone(owner: Owner, seen: boolean): void {
-    if (seen) {
-      this.#seenDeleted.add(owner);
-      return;
-    }
+  /** Notes that the deletion of an owner was watched. */
+  deleted(owner: Owner): void {
+    this.#seenDeleted.add(owner);
+  }
+
+  /** Notes that an object is missing in a list. It need not own rows: an IP loses its rows when its pod is missing. */
+  missing(): void {
     this.#confirmed = false;
     this.#tooMany = undefined;
   }
@@ -59,8 +60,9 @@ export class DeletionGuard {
     this.#tooMany = undefined;
   }
 
-  /** Notes that nothing is left to delete. */
-  settled(): void {
+  /** Notes that nothing is left to delete. If all objects are translated too, further deletions follow from watched changes. */
+  settled(isTranslated: boolean): void {
+    this.#confirmed ||= isTranslated;
     this.#seenDeleted.clear();
   }
 

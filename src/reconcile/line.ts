@@ -143,9 +143,12 @@ export class Line<Inputs extends LineInputs> {
 
   #vanished(kind: string, key: Key, seen: boolean): void {
     const owner = `${kind}/${key}`;
+    if (!seen) this.#deletionGuard.missing();
     if (!this.#translations.remove(kind, key)) return;
-    this.#deletionGuard.gone(owner, seen);
-    if (seen) this.#deleted.add(owner);
+    if (seen) {
+      this.#deletionGuard.deleted(owner);
+      this.#deleted.add(owner);
+    }
     this.#forget(owner);
   }
 
@@ -461,7 +464,7 @@ export class Line<Inputs extends LineInputs> {
   /** Once all rows are as wanted, none of a deleted object is left. */
   #noteIfSettled(): void {
     if (this.#assembly.touched.size > 0) return;
-    this.#deletionGuard.settled();
+    this.#deletionGuard.settled(this.#translations.staleCount === 0);
     this.#deleted.clear();
   }
 

@@ -283,6 +283,20 @@ describe('the line', function () {
     assert.ok(!one.sent.some(({ op }) => op === 'insert'), 'and none of them left for a moment');
   });
 
+  for (const seen of [true, false])
+    it(`asks for ${seen ? 'no second list when many pods are deleted' : 'a second list when many pods are missing'}`, async () => {
+      let lists = 0;
+      const ips = Array.from({ length: 60 }, (_, index) => madeIp('t', `p${index}`, 'web', [`10.1.0.${index + 10}`]));
+      const pods = ips.map((_, index) => pod('t', `p${index}`));
+      const one = life({ confirmAbsent: () => new Promise(() => lists++) });
+      one.put(...small(), ...pods, ...ips);
+      await one.start();
+      for (const each of pods) one.remove(each, seen);
+      await one.settled();
+      const ports = (await bed.rows('Logical_Switch_Port')).filter(({ name }) => String(name).startsWith('t.'));
+      assert.deepEqual([lists, ports.length], seen ? [0, 0] : [1, 60]);
+    });
+
   it('recognises a new name for an old object as nothing of its own business: rows of unknown owners of ours are removed', async () => {
     const first = life();
     first.put(...small());
