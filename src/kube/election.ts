@@ -343,9 +343,11 @@ export class LeaderElection {
       timer = setTimeout(() => this.holds(), Math.max(1, this.#deadlineMs - elapsedMs(this.#renewedAt)));
     };
     try {
-      for (;;) {
+      for (let triedAt = this.#renewedAt; ; ) {
         arm();
-        await pause(this.#periodMs, signal);
+        // The deadline counts from the request, and so does the period: a slow answer must not delay the next renewal too.
+        await pause(Math.max(0, this.#periodMs - elapsedMs(triedAt)), signal);
+        triedAt = now();
         await this.#renewOnce(signal);
       }
     } catch {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { mock } from 'node:test';
+import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import {
   type KubeClient,
@@ -228,6 +229,26 @@ describe('leader election', () => {
     assert.equal(await election.resumed(), true);
     assert.deepEqual(pauses.slice(0, 2), [true, false]);
     assert.equal((await readLease()).spec?.leaseTransitions, transitions);
+  });
+
+  it('stays the leader when a slow renewal is followed by one without an answer', async () => {
+    const slow = await adminClient();
+    const replace = slow.replace.bind(slow);
+    const pauses: boolean[] = [];
+    const renewed = new Promise<void>((resolve) => {
+      let renewals = 0;
+      mock.method(slow, 'replace', async (type, lease, options) => {
+        if (++renewals === 2) throw await delay(options.deadlineMs, new Error('no answer'));
+        if (renewals === 1) await delay(2_200);
+        const written = await replace(type, lease, options);
+        if (renewals === 3) resolve();
+        return written;
+      });
+    });
+    const election = candidate({ client: slow, retryPeriodSeconds: 2, onPause: (paused) => void pauses.push(paused) });
+    await election.acquire(patience());
+    await renewed;
+    assert.deepEqual(pauses, []);
   });
 
   it('is used once', async () => {
