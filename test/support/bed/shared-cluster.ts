@@ -90,15 +90,16 @@ async function clean({ cluster, objects, namespaces, rows, processes }: Shared):
   await cluster.bed.manifest.endProcesses((pid) => !processes.has(pid) && !programs.includes(pid));
   await cluster.bed.external.removeHosts();
   let left: readonly string[] = [];
-  let refused: readonly string[] = [];
+  let refused: string[] = [];
   let asked = collections;
   let looks = 0;
   await eventually('the objects of the test file are gone', 60, async () => {
     const found = await Promise.all(asked.map((collection) => pathsIn(api, collection)));
     const ofFile = found.map((paths) => paths.filter((path) => !objects.has(path)));
     left = ofFile.flat();
-    const answers = await Promise.allSettled(left.map((path) => api.callIfThere('DELETE', path)));
-    refused = answers.flatMap((answer) => (answer.status === 'rejected' ? [String(answer.reason)] : []));
+    refused = [];
+    // One after the other: this API server has one thread, and a burst would delay the renewal of the controller's Lease.
+    for (const path of left) await api.callIfThere('DELETE', path).catch((error) => refused.push(String(error)));
     const isWhole = asked === collections;
     // The empty ones are asked again at the end, and now and then: what goes leaves events behind, or waits for what came later.
     looks += 1;
