@@ -7,7 +7,7 @@ import type { Owner, Row } from '../reconcile/output.ts';
 import { everything } from '../topology/egress/egress.ts';
 import type { Addresses, AddressSet, EgressRule, Traffic } from '../topology/egress-table/rule.ts';
 import { peerRangesSetOf } from './hybrid.ts';
-import { routerPortName } from './names.ts';
+import { peeringPortName, routerPortName } from './names.ts';
 import { onNode } from './nodes.ts';
 import { physicalPodsOf } from './pod-switch.ts';
 import { answeringPodsOf, floatingPodsOf, groupName, ipOf, type Northbound, routerOf, row, uuidOf } from './rows.ts';
@@ -41,7 +41,7 @@ export function egressTableRows(
 
 /** OVN's match for some traffic. */
 export function matchOf(context: Northbound, traffic: Traffic): string {
-  const { family, subnet, sources, sourcePort, destinations, within, isReplyToNode, node } = traffic;
+  const { family, subnet, sources, sourcePort, destinations, within, peering, isReplyToNode, node } = traffic;
   const isIn = (field: 'src' | 'dst', addresses: Addresses = everything[family]): readonly string[] => {
     const texts = [addresses].flat().map((each) => (typeof each === 'string' ? each : setName(context, each, family)));
     if (texts.includes(everything[family])) return [];
@@ -50,6 +50,7 @@ export function matchOf(context: Northbound, traffic: Traffic): string {
   const addresses = [...isIn('src', sources), ...isIn('dst', destinations), ...isIn('dst', within)];
   const parts = [
     subnet && `inport == "${routerPortName(subnet)}"`,
+    peering && `outport == "${peeringPortName(peering.name, peering.vpc)}"`,
     addresses.join(' && ') || ipOf(family),
     sourcePort && `${sourcePort.protocol.toLowerCase()}.src == ${sourcePort.port}`,
     isReplyToNode && `pkt.mark == ${REPLY_MARK}`,

@@ -105,10 +105,10 @@ describe('peered Vpcs', function () {
     await keptOut(left, 'left outside the range');
     const packet = { pod: 'right', to: left.ipv4!, protocol: 'TCP', port: 8080 } as const;
     const traced = async () => (await inspect(cluster, [{ namespace: 'peer-right', packet }]))[0]!.answer!;
-    assert.match(await traced(), /reaches .* no reply gets back/);
+    assert.match(await traced(), /^Dropped .* the VpcPeering .* does not share 10\.74\.2\./);
     await cluster.apply(peering('left', 'right'));
     await reaches(left, 'the range is wide again', 'right\n');
-    assert.doesNotMatch(await traced(), /no reply/);
+    assert.match(await traced(), /reaches/);
     // Its range is that of left.
     await cluster.apply(peering('twin', 'right'));
     const twins = 'vpcpeerings.subnetes.io/twin-right';

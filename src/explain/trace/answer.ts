@@ -8,14 +8,13 @@ import { disconnection, isKnownToPeers } from '../../preview/hybrid.ts';
 import type { World } from '../../store/store.ts';
 import { portOf } from '../../topology/addressing/ip.ts';
 import { isUnrequested } from '../../topology/attachments/attachments.ts';
-import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { entryPointAddresses } from '../../topology/services/node-entry-points.ts';
 import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
 import { type AgreedPeering, agreedPeering, isLinkUp } from '../../topology/services/remote-peerings.ts';
 import { attachedVpcOf, serviceRoutes } from '../../topology/services/services.ts';
 import { dropReason } from './drops.ts';
 import { withSource } from './egress.ts';
-import { type End, forwarderOf } from './ends.ts';
+import { forwarderOf } from './ends.ts';
 import { Names } from './names.ts';
 import type { OvnTrace, Step } from './ovn-trace.ts';
 import type { Packet } from './packet.ts';
@@ -142,7 +141,7 @@ function endingOf(story: Story): Ending {
       packet.to.kind === 'Service' ? `${names.end(packet.to)}, here pod ${names.end(receiver)},` : names.end(packet.to);
     return {
       verdict: 'Delivered',
-      text: `${sender} reaches ${through} ${traffic}${thanks}.${lostReplies(story, receiver)}${untraced(story)}`,
+      text: `${sender} reaches ${through} ${traffic}${thanks}.${untraced(story)}`,
       by: allowed,
     };
   }
@@ -166,18 +165,6 @@ function endingOf(story: Story): Ending {
   const peer = node !== undefined && other === packet.vpc ? peerAt(world, packet.to.address) : undefined;
   if (peer) return left(story, `node ${node} and the hybrid overlay (${describePeer(peer.name)})`);
   return node === undefined ? leftOutside(story, type) : left(story, `node ${node}`);
-}
-
-/** A peering routes by destination, so a sender outside its ranges is heard but gets no answer. */
-function lostReplies({ world, packet: { from, to, vpc } }: Story, receiver: End): string {
-  const other = world.get('Subnet', world.get('IP', receiver.ip ?? '')?.spec.subnet ?? '')?.spec.vpc ?? vpc;
-  const isPeered = world.derive(peersOf, vpc).some((side) => side.vpc === other);
-  // A packet to an external address may have got another source address at a Gateway.
-  const isDirect =
-    reachesPeer(world, vpc, other, to.address) || world.get('Service', to.key ?? '')?.clusterIPs.includes(to.address);
-  return isPeered && isDirect && !reachesPeer(world, other, vpc, from.address)
-    ? ` But no reply gets back, because the VpcPeering does not share ${from.address}. Add its range to cidrs or peerCidrs.`
-    : '';
 }
 
 /** Why a pod lacks the interface of a reserved address, as the end of a sentence. */

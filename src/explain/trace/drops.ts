@@ -192,6 +192,11 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority: writ
       kind === 'gateway' ? written : originOfPriority(world, name, familyOfText(packet.to.address), written);
     if (typeof priority === 'object')
       return plain(`Dropped by ${router}: its policy route with priority ${priority.priority} says so.`, [owner]);
+    if (priority === routerPriority.unpeeredSenders)
+      return plain(
+        `Dropped by ${router}: the VpcPeering that leads to ${receiver} does not share ${packet.from.address}. Add its range to cidrs or peerCidrs.`,
+        [owner],
+      );
     if (priority === routerPriority.unserved)
       return plain(`Dropped by ${router}: no Service answers at ${receiver}.`, [owner]);
     if (priority === routerPriority.serviceRanges)

@@ -4,6 +4,7 @@ import { parseAddress } from '../../net/address.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import { macOf } from '../../net/mac.ts';
 import { egressTableRows } from '../../northbound/egress-table.ts';
+import { peeringPortName } from '../../northbound/names.ts';
 import { type Northbound, routerOf, row } from '../../northbound/rows.ts';
 import { nothing, type Row, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
@@ -30,9 +31,6 @@ export function northbound(context: Northbound, world: World<Inputs>, name: stri
   return { resolved: true, output: { rows, contributions: [] } };
 }
 
-/** `Logical_Router_Port.name` of a peering in one of its Vpcs. */
-const portName = (name: string, vpc: string): string => `peering/${name}/${vpc}`;
-
 /** What one side has in its router. */
 function sideRows(
   context: Northbound,
@@ -44,8 +42,8 @@ function sideRows(
   const owner = `VpcPeering/${name}`;
   const router = routerOf(context, own.vpc);
   const port = {
-    name: portName(name, own.vpc),
-    peer: portName(name, other.vpc),
+    name: peeringPortName(name, own.vpc),
+    peer: peeringPortName(name, other.vpc),
     mac: macOf(parseAddress(own.address.ipv4)!),
     networks: new Set([`${own.address.ipv4}/30`, `${own.address.ipv6}/126`]),
   };

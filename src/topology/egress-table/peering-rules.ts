@@ -1,8 +1,8 @@
-/** The rules of a VpcPeering in one of its Vpcs. They keep the rules for egress from taking the packets for the peer. */
+/** The rules of a VpcPeering in one of its Vpcs. They say who may send to the peer, and keep the rules for egress from taking these packets. */
 
 import type { Inputs } from '../../model/facts.ts';
 import { type Cidr, formatCidr, parseCidrs, without } from '../../net/cidr.ts';
-import { inFamily } from '../../net/text.ts';
+import { asNetwork, inFamily } from '../../net/text.ts';
 import type { World } from '../../store/store.ts';
 import { clusterLink } from '../clusters/links.ts';
 import { defaultRoutes, hasEgressPath } from '../egress/egress.ts';
@@ -20,7 +20,21 @@ export function peeringRules(world: World<Inputs>, own: PeeringSide, other: Peer
     const key = `${own.vpc}/hosts/${formatCidr(range)}`;
     return [{ key, family: range.family, priority: routerPriority.drop, destinations, action: 'drop' }];
   });
-  return [...toPhysicalPods(own, other), ...toHosts, ...toRanges(world, own.vpc, own.vpc, other.routed)];
+  const toOverlay = own.complete ? toRanges(world, own.vpc, own.vpc, other.routed) : fromSharedRanges(own, other);
+  return [...toPhysicalPods(own, other), ...toHosts, ...toOverlay];
+}
+
+/** Routes ignore the source. A sender that the peering leaves out would be heard, and may even have the address of one of the peer's own pods. */
+function fromSharedRanges(own: PeeringSide, other: PeeringSide): readonly EgressRule[] {
+  const destinations = other.routed.map(formatCidr);
+  // The router sends its ICMP errors from its address on the link.
+  const sources = [...own.reached.map(formatCidr), ...Object.values(own.address).map(asNetwork)];
+  const peering = { name: own.peering, vpc: own.vpc };
+  const { peeredSenders, unpeeredSenders } = routerPriority;
+  return [
+    ...inEachFamily({ key: own.vpc, priority: peeredSenders, sources, destinations, action: 'allow' }),
+    ...inEachFamily({ key: `${own.vpc}/others`, priority: unpeeredSenders, peering, destinations, action: 'drop' }),
+  ];
 }
 
 /** The rules of a peering with another cluster. */

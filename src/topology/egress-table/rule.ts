@@ -23,6 +23,8 @@ export interface Traffic {
   readonly destinations?: Addresses | undefined;
   /** Networks in which the destination must lie too. */
   readonly within?: readonly string[] | undefined;
+  /** The peering to which the router's routes lead them. A more specific static route can lead elsewhere. */
+  readonly peering?: { readonly name: string; readonly vpc: string };
   /** Only the replies that an agent has marked, because their connection came through the pod's node. */
   readonly isReplyToNode?: true;
   /** The node that routes them, which is the sender's. */

@@ -22,6 +22,10 @@ export const routerPriority = {
   peeredPods: 17_050,
   /** Replies to the clients of shared Services, which a static route could take. */
   sharedClients: 17_025,
+  /** What the shared ranges send across a VpcPeering that leaves other ranges out. */
+  peeredSenders: 17_011,
+  /** What all other senders address to that peer. */
+  unpeeredSenders: 17_010,
   /** What stays inside, and what the Vpc's static routes lead to. */
   local: 17_000,
   /** `NetworkConfig.spec.nodeLocalCidrs`, which pods reach through their own node. */

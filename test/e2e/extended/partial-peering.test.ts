@@ -1,8 +1,9 @@
 // A VpcPeering leaves a Subnet or an address family out. These must reach the peer's external addresses through their Gateway, and the rest directly.
+import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
 import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../../support/expect/objects.ts';
-import { eventually } from '../../support/packets/traffic.ts';
+import { assertReaches, Capture, eventually, ping } from '../../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
 
 const port = 7000;
@@ -18,6 +19,7 @@ const object = (kind: string, name: string, spec: object) => ({
 describe("a peer's floating IP and LoadBalancer Service", function () {
   this.timeout(240_000);
   let cluster: Cluster;
+  let web: RunningPod;
   let balanced: readonly string[];
 
   before(async () => {
@@ -49,7 +51,7 @@ describe("a peer's floating IP and LoadBalancer Service", function () {
       ip('public', 'served', 'campus', { floating: true, addresses: campus(150), ...forPod('web') }),
     );
     for (const name of ['vpeer/half', 'vsub/served', 'vsub/peered', 'vsub/unpeered']) await cluster.wait(name);
-    const web = await cluster.runPod('web', { node: 'n1', namespace: 'served' });
+    web = await cluster.runPod('web', { node: 'n1', namespace: 'served' });
     await serveWhoAsks(cluster.bed.manifest, web.netns, port);
     await cluster.apply(
       service('web', 'served', ports, { type: 'LoadBalancer' }),
@@ -85,6 +87,23 @@ describe("a peer's floating IP and LoadBalancer Service", function () {
       const client = await cluster.runPod('client', { node: 'n2', namespace });
       await expectSources(client, namespace === 'peered' ? client.addresses : campus(101));
     });
+
+  it('are the only way for the unpeered Subnet, whose packets to the pod do not even arrive', async () => {
+    const stranger = await cluster.runPod('sender', { node: 'n2', namespace: 'unpeered' });
+    const control = await cluster.runPod('sender', { node: 'n2', namespace: 'peered' });
+    await expectSources(stranger, campus(101));
+    const capture = await Capture.start(web.netns, 'icmp or icmp6');
+    try {
+      for (const [index, address] of web.addresses.entries()) {
+        await ping(stranger.from, address, { count: 3 });
+        await assertReaches(control.from, address);
+        assert.ok(await capture.arrived(1, 10, control.addresses[index]!, 'echo request'));
+        assert.equal(capture.count(stranger.addresses[index]!), 0);
+      }
+    } finally {
+      await capture.stop();
+    }
+  });
 
   it('answer in a family that either side of the peering leaves out', async () => {
     const client = await cluster.runPod('dual', { node: 'n2', namespace: 'peered' });

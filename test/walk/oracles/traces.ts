@@ -25,7 +25,7 @@ export async function checkTraces({ stage, dice }: View, journal: Journal, cells
   journal.count('traces', chosen.length);
   for (const [index, { path, question, must }] of chosen.entries()) {
     const { verdict, answer, conditions } = answers[index]!;
-    const isAnswered = verdict === 'Delivered' && !answer?.includes('no reply gets back');
+    const isAnswered = verdict === 'Delivered';
     // A packet for a foreign address may leave the cluster, and get no answer there.
     const isRight = verdict === 'Left' ? must || !path.startsWith('egress') : must === isAnswered;
     const said = `${verdict}: ${answer ?? conditions?.[0]?.message}`;

@@ -50,7 +50,7 @@ rows:
     networks:
       - 169.254.151.133/30
       - fdc7:9b1e:5ad2:3::785/126
-  VpcPeering/blue-green Logical_Router_Policy:
+  VpcPeering/blue-green Logical_Router_Policy 1:
     in: <Vpc/blue Logical_Router>
     priority: 17050
     match: ip4.src == {10.4.0.0/24} && ip4.dst == {$s_93b12087cd65553ea7832f612589e6e1_ip4} && ip4.dst == {192.0.2.128/25}
@@ -70,6 +70,16 @@ rows:
     ip_prefix: 10.4.0.0/24
     nexthop: 169.254.151.133
     policy: dst-ip
+  VpcPeering/blue-green Logical_Router_Policy 2:
+    in: <Vpc/green Logical_Router>
+    priority: 17011
+    match: ip4.src == {192.0.2.128/25, 169.254.151.134/32} && ip4.dst == {10.4.0.0/24}
+    action: allow
+  VpcPeering/blue-green Logical_Router_Policy 3:
+    in: <Vpc/green Logical_Router>
+    priority: 17010
+    match: outport == "peering/blue-green/green" && ip4.dst == {10.4.0.0/24}
+    action: drop
   VpcPeering/grey-green Logical_Router_Port 1:
     in: <Vpc/grey Logical_Router>
     name: peering/grey-green/grey
@@ -83,6 +93,16 @@ rows:
     ip_prefix: 10.3.0.0/24
     nexthop: 169.254.159.142
     policy: dst-ip
+  VpcPeering/grey-green Logical_Router_Policy 1:
+    in: <Vpc/grey Logical_Router>
+    priority: 17011
+    match: ip4.src == {10.5.0.0/24, 169.254.159.141/32} && ip4.dst == {10.3.0.0/24}
+    action: allow
+  VpcPeering/grey-green Logical_Router_Policy 2:
+    in: <Vpc/grey Logical_Router>
+    priority: 17010
+    match: outport == "peering/grey-green/grey" && ip4.dst == {10.3.0.0/24}
+    action: drop
   VpcPeering/grey-green Logical_Router_Port 2:
     in: <Vpc/green Logical_Router>
     name: peering/grey-green/green
@@ -96,6 +116,16 @@ rows:
     ip_prefix: 10.5.0.0/24
     nexthop: 169.254.159.141
     policy: dst-ip
+  VpcPeering/grey-green Logical_Router_Policy 3:
+    in: <Vpc/green Logical_Router>
+    priority: 17011
+    match: ip4.src == {10.3.0.0/24, 169.254.159.142/32} && ip4.dst == {10.5.0.0/24}
+    action: allow
+  VpcPeering/grey-green Logical_Router_Policy 4:
+    in: <Vpc/green Logical_Router>
+    priority: 17010
+    match: outport == "peering/grey-green/green" && ip4.dst == {10.5.0.0/24}
+    action: drop
 reports:
   VpcPeering/red-green:
     Accepted: True Accepted

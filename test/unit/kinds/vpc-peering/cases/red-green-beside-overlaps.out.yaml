@@ -37,14 +37,24 @@ rows:
     policy: dst-ip
   VpcPeering/red-green Logical_Router_Policy 1:
     in: <Vpc/green Logical_Router>
-    priority: 17000
-    match: ip4.dst == {10.1.0.0/24}
+    priority: 17011
+    match: ip4.src == {10.3.0.0/25, 169.254.150.102/32} && ip4.dst == {10.1.0.0/24}
     action: allow
   VpcPeering/red-green Logical_Router_Policy 2:
     in: <Vpc/green Logical_Router>
-    priority: 17000
-    match: ip6.dst == {fd01::/64}
+    priority: 17011
+    match: ip6.src == {fd03::/64, fdc7:9b1e:5ad2:3::666/128} && ip6.dst == {fd01::/64}
     action: allow
+  VpcPeering/red-green Logical_Router_Policy 3:
+    in: <Vpc/green Logical_Router>
+    priority: 17010
+    match: outport == "peering/red-green/green" && ip4.dst == {10.1.0.0/24}
+    action: drop
+  VpcPeering/red-green Logical_Router_Policy 4:
+    in: <Vpc/green Logical_Router>
+    priority: 17010
+    match: outport == "peering/red-green/green" && ip6.dst == {fd01::/64}
+    action: drop
   VpcPeering/red-empty Logical_Router_Port 1:
     in: <Vpc/red Logical_Router>
     name: peering/red-empty/red

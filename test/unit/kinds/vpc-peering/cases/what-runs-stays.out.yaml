@@ -12,6 +12,16 @@ rows:
     ip_prefix: 10.3.0.0/24
     nexthop: 169.254.150.102
     policy: dst-ip
+  VpcPeering/red-green Logical_Router_Policy 1:
+    in: <Vpc/red Logical_Router>
+    priority: 17011
+    match: ip4.src == {10.1.0.0/24, 169.254.150.101/32} && ip4.dst == {10.3.0.0/24}
+    action: allow
+  VpcPeering/red-green Logical_Router_Policy 2:
+    in: <Vpc/red Logical_Router>
+    priority: 17010
+    match: outport == "peering/red-green/red" && ip4.dst == {10.3.0.0/24}
+    action: drop
   VpcPeering/red-green Logical_Router_Port 2:
     in: <Vpc/green Logical_Router>
     name: peering/red-green/green
@@ -51,6 +61,16 @@ rows:
     ip_prefix: 10.3.0.0/24
     nexthop: 169.254.158.181
     policy: dst-ip
+  VpcPeering/green-blue Logical_Router_Policy 1:
+    in: <Vpc/blue Logical_Router>
+    priority: 17011
+    match: ip4.src == {10.2.0.0/25, 169.254.158.182/32} && ip4.dst == {10.3.0.0/24}
+    action: allow
+  VpcPeering/green-blue Logical_Router_Policy 2:
+    in: <Vpc/blue Logical_Router>
+    priority: 17010
+    match: outport == "peering/green-blue/blue" && ip4.dst == {10.3.0.0/24}
+    action: drop
 reports:
   VpcPeering/red-green:
     Accepted: True Accepted
