@@ -15,7 +15,7 @@ export interface CommandTools {
   run: Run;
   /** For commands that remove what they made when they are interrupted. */
   runTidily: Run;
-  timeout(standard: string): Option;
+  timeout(standard: string, meaning?: string): Option;
   /** Read the values of flags. */
   seconds(text: string): number;
   port(text: string): number;
@@ -97,7 +97,7 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
     .option(...namespace)
     .option('-w, --write <file>', 'file to write; - for standard output (default: POD.pcap)')
     .option(image[0], image[1].replace('Node.js', 'Node.js and tcpdump'))
-    .addOption(timeout('1m'))
+    .addOption(timeout('1m', 'how long to record'))
     .action(async (pod: string, filter: readonly string[], flags: CaptureFlags) =>
       runTidily<CaptureFlags>(async (all, signal) =>
         (await import('./commands/capture.ts')).capture(pod, filter, all, signal),

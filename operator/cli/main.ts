@@ -83,8 +83,8 @@ function command(name: string, description: string): Command {
     .addOption(new Option('-o, --output <format>', 'format of the result').choices(formats).default('text'));
 }
 
-const timeout = (standard: string) =>
-  new Option('--timeout <time>', 'how long to wait').argParser(seconds).default(seconds(standard), standard);
+const timeout = (standard: string, meaning = 'how long to wait') =>
+  new Option('--timeout <time>', meaning).argParser(seconds).default(seconds(standard), standard);
 
 const flowsFile = () =>
   new Option('--flows <file...>', 'connections recorded with "subnetes flows -o json"; - for standard input');

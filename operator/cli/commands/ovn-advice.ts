@@ -12,6 +12,6 @@ const manyAddresses = 5000;
 /** @param schema the version of OVN_Northbound's */
 export function ovnAdvice(schema: string | undefined, addresses: number, { ovn }: InstallSettings): string | undefined {
   if (addresses < manyAddresses || !schema || compareReleases(schema, slowSchema) > 0) return undefined;
-  const fix = isBundled(ovn) ? 'see "The version of OVN" in docs/operate/scale.md' : 'upgrade your OVN';
+  const fix = isBundled(ovn) ? 'see docs/install/install.md#the-version-of-ovn' : 'upgrade your OVN';
   return `with ${addresses} IPs, each change of a policy holds up new pods in this OVN, but not in ${largeClusterOvnVersion}: ${fix}`;
 }

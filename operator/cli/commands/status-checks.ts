@@ -2,7 +2,7 @@
 import type { KindName, Kinds, NetworkConfig } from '../../../src/api/index.ts';
 import { standingOf, untestedKubernetes } from '../../../src/kube/releases.ts';
 import type { Intersection } from '../../../src/model/intersection.ts';
-import { roleHas } from '../../../src/model/role.ts';
+import { roleHas, roleIn } from '../../../src/model/role.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import { type Api, unlessForbidden } from '../cluster/api.ts';
 import { type ClusterDns, clusterDns, dnsAdvice, missingImportZone } from '../cluster/cluster-dns.ts';
@@ -115,7 +115,7 @@ const nodesCheck: StatusCheck<{
 /** Another network plugin that lets its pods reach our tunnel ports. */
 const tunnelPortsCheck: StatusCheck<{ readonly openTunnelPorts?: string | undefined }> = {
   async read({ api, config }) {
-    if (roleHas(config?.spec.role ?? 'Primary', 'mainInterface')) return {};
+    if (roleHas(roleIn(config?.spec), 'mainInterface')) return {};
     return { openTunnelPorts: await unlessForbidden(findOpenTunnels(api)) };
   },
   lines: ({ openTunnelPorts }) => warnings([openTunnelPorts]),
