@@ -237,8 +237,8 @@ describe('leader election', () => {
     const pauses: boolean[] = [];
     const renewed = new Promise<void>((resolve) => {
       let renewals = 0;
-      mock.method(slow, 'replace', async (type, lease, options) => {
-        if (++renewals === 2) throw await delay(options.deadlineMs, new Error('no answer'));
+      mock.method(slow, 'replace', async (...[type, lease, options]: Parameters<typeof replace>) => {
+        if (++renewals === 2) throw await delay(options?.deadlineMs, new Error('no answer'));
         if (renewals === 1) await delay(2_200);
         const written = await replace(type, lease, options);
         if (renewals === 3) resolve();
