@@ -5,6 +5,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { serviceLinkPortName } from '../../model/port-names.ts';
+import { formatCidr, outermost, parseCidrs, without } from '../../net/cidr.ts';
 import { clientAliasRouter, sharedRelayAddresses } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
 import { chassisOfNode } from '../../node/join-network/node-attachments.ts';
@@ -16,12 +17,15 @@ import { unservedRows } from '../../northbound/unhandled-service-ips.ts';
 import type { Row } from '../../reconcile/output.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { World } from '../../store/store.ts';
+import { configOf } from '../../topology/join-network/join-network.ts';
 import {
   hasServiceLink,
   serviceLinkCidrs,
   serviceLinkPorts,
   serviceLinkRouter,
 } from '../../topology/node-links/service-links.ts';
+import { peersOf } from '../../topology/peerings/peerings.ts';
+import { subnetRanges } from '../../topology/peerings/ranges.ts';
 import { canShare, offeredServices, servicesInEffect } from '../../topology/services/offered-services.ts';
 import { clientsOfVpc } from '../../topology/services/shared-services.ts';
 import { tenantRouterCidrs, tenantSources } from '../../topology/services/tenant-sources.ts';
@@ -82,6 +86,19 @@ export function serviceLinkRows(context: Northbound, world: World<Inputs>, vpc: 
     }),
     ...(isSharing ? sharingRows(context, world, vpc, logicalSwitch) : []),
     // A private Vpc has no join switch, whose row has the same key.
-    ...unservedRows(context, owner, logicalSwitch, [...new Set(balanced)].map(asNetwork)),
+    ...unservedRows(context, owner, logicalSwitch, withServiceRanges(world, vpc, balanced)),
   ];
+}
+
+/**
+ * An agent may forward to a new Service before the controller knows it, so the link guards the whole Service ranges.
+ * A private Vpc and its peers may have endpoints in these ranges. There it guards only the known addresses.
+ */
+function withServiceRanges(world: World<Inputs>, vpc: string, addresses: readonly string[]): readonly string[] {
+  const ofPods = [
+    ...world.derive(subnetRanges, vpc).map(({ range }) => range),
+    ...world.derive(peersOf, vpc).flatMap(({ reached }) => reached),
+  ];
+  const ranges = parseCidrs(configOf(world)?.spec.serviceCidrs).flatMap((range) => without(range, ofPods));
+  return outermost([...ranges, ...parseCidrs(addresses.map(asNetwork))]).map(formatCidr);
 }

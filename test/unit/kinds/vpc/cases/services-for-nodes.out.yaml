@@ -62,7 +62,7 @@ rows:
     action: drop
     options:
       apply-after-lb: "true"
-    match: ip4.dst == 10.96.0.20/32
+    match: ip4.dst == 10.96.0.0/16
   Vpc/blue Logical_Router:
     name: vpc/blue
   Vpc/blue Load_Balancer_Group:
@@ -116,6 +116,15 @@ rows:
       - 0a:58:a9:fe:20:07 169.254.32.7 fdc7:9b1e:5ad2:4::7
     options:
       requested-chassis: n1
+  Vpc/blue ACL:
+    in: <Vpc/blue Logical_Switch 2>
+    tier: 0
+    priority: 31250
+    direction: from-lport
+    action: drop
+    options:
+      apply-after-lb: "true"
+    match: ip4.dst == 10.96.0.0/16
 reports:
   Vpc/red:
     Accepted: True Accepted
