@@ -1,13 +1,16 @@
 /** Which of the objects that name another one delay its deletion: those that were in force. One that never was holds nothing (law 12). */
+import { systemNamespace } from '../api/index.ts';
 import type { Derivation, World } from '../store/store.ts';
 import type { Inputs } from './facts.ts';
 import {
   egressesOfGateway,
   gatewaysOfVpc,
   ipsByGateway,
+  ipsByTarget,
   subnetsOfGateway,
   subnetsOfProviderNetwork,
   subnetsOfVpc,
+  targetKey,
 } from './indexes.ts';
 
 /**
@@ -42,8 +45,12 @@ export const dependantsOfProviderNetwork = (world: World<Inputs>, network: strin
 export const dependantsOfGateway = (world: World<Inputs>, gateway: string) => ({
   subnets: world.list(subnetsOfGateway, gateway).filter((name) => mayLeaveThrough(world, name, gateway)),
   egresses: world.list(egressesOfGateway, gateway).filter((name) => world.get('Egress', name)?.vpc !== undefined),
-  ips: world.list(ipsByGateway, gateway),
+  ips: hasAddresses(world, gateway) ? world.list(ipsByGateway, gateway) : [],
 });
+
+/** A deleted Gateway does not get its addresses back, so it can't serve an IP whose status names it too late. */
+const hasAddresses = (world: World<Inputs>, gateway: string): boolean =>
+  world.count(ipsByTarget, targetKey('Gateway', systemNamespace, gateway)) > 0;
 
 /** A Subnet may be in force with another egress path, while the edit that names the Gateway is not. */
 function mayLeaveThrough(world: World<Inputs>, name: string, gateway: string): boolean {

@@ -141,9 +141,10 @@ function interfaceOf(world: World<Inputs>, ip: IPFacts): string | undefined {
     return world.derive(virtualPorts, key).length > 0 ? key : undefined;
   }
   const named = world.list(ipsByTarget, targetOf(ip));
-  return ip.spec.target?.kind === 'VirtualMachine'
-    ? (named.find((key) => world.get('IP', key)?.bound) ?? named.find((key) => isSound(world, key)) ?? named[0])
-    : named.find((key) => world.derive(ipPhase, key) === 'inUse');
+  // The IP of an earlier instance stays bound for as long as its node is down.
+  const inUse = named.find((key) => world.derive(ipPhase, key) === 'inUse');
+  if (inUse !== undefined || ip.spec.target?.kind !== 'VirtualMachine') return inUse;
+  return named.find((key) => world.get('IP', key)?.bound) ?? named.find((key) => isSound(world, key)) ?? named[0];
 }
 
 /** A running machine has no IP of its own if its Subnet did not permit its namespace to keep addresses. */
@@ -162,7 +163,7 @@ function machineWithoutIP(world: World<Inputs>, { meta: { namespace }, spec }: I
 /**
  * The Gateway that answers for an address of an External Subnet: the present one, else one with the smallest priority.
  * Among equals a hash decides, so the addresses are spread. A Gateway that is being deleted is left as soon as there is
- * another.
+ * another, and takes no new address, which would delay its deletion.
  *
  * @param vpcs where the address leads
  * @param present the Gateway that has answered until now
@@ -180,7 +181,7 @@ export function answeringGateway(
     .flatMap((name) => world.derive(resolvedGateway, name) ?? [])
     .filter(({ name, vpc }) => vpcs.includes(vpc) && !isWithdrawn(world, name));
   const staying = all.filter(({ name }) => !world.get('Gateway', name)?.meta.deleting);
-  const candidates = staying.length > 0 ? staying : all;
+  const candidates = staying.length > 0 ? staying : all.filter(({ name }) => name === present);
   const hash = ({ name }: ResolvedGateway) => nameHash(key, name);
   return (
     candidates.find(({ name }) => name === present) ??

@@ -81,15 +81,19 @@ export const gatewayServing: Derivation<Inputs, GatewayServing> = {
         ? named(world, key, service, subnet, formatAddress(wanted), vpcs)
         : otherFamily(key, service, `spec.loadBalancerIP ${service.loadBalancerIP}`);
     }
-    const reachable = subnets.filter((name) => answeringGateway(world, name, vpcs, undefined, key));
+    const ownIn = (subnet: string): string | undefined =>
+      world
+        .list(ipsByTarget, targetKey('Service', service.meta.namespace, service.meta.name))
+        .find((each) => isOwn(world.get('IP', each)!, service, subnet) && !isRefusedRequest(world, each));
+    const reachable = subnets.filter((name) =>
+      answeringGateway(world, name, vpcs, world.get('IP', ownIn(name) ?? '')?.gateway, key),
+    );
     if (reachable.length === 0) return noGateway(key, subnets, vpcs);
     const subnet = reachable.find((name) =>
       hasOneOf(service, world.derive(subnetNetwork, name)?.families.map(({ family }) => family) ?? []),
     );
     if (subnet === undefined) return otherFamily(key, service, `Subnet ${reachable.join(' or ')}`);
-    const own = world
-      .list(ipsByTarget, targetKey('Service', service.meta.namespace, service.meta.name))
-      .find((each) => isOwn(world.get('IP', each)!, service, subnet) && !isRefusedRequest(world, each));
+    const own = ownIn(subnet);
     if (own !== undefined) return byIP(world, key, service, own, vpcs);
     const finding = lostInBackup(service, ['']);
     return finding ? { state: 'refused', finding } : { state: 'needsIP', subnet, address: undefined };
