@@ -18,6 +18,7 @@ import { endpointSlices, namespaceNamed, service, vpc } from '../../support/expe
 import { networkPolicy } from '../../support/expect/policies.ts';
 import { assertBlocked, tcp, untilBlocked } from '../../support/packets/blocked.ts';
 import { Requests, serveName } from '../../support/packets/new-sockets.ts';
+import { SteadyFlow, serveSteady, untilAnswered } from '../../support/packets/steady.ts';
 import { eventually } from '../../support/packets/traffic.ts';
 import { udp } from '../../support/packets/udp-echo.ts';
 
@@ -221,6 +222,32 @@ describe('service links', function () {
       // At any ClusterIP with affinity, OVN drops a client's SYNs until it has recorded the new endpoint.
       await assertLosslessSwitches([servers[1]!, servers[0]!], spec.sessionAffinity ? [] : scene.red.clusterIPs);
     });
+
+  it('carry a UDP flow that an agent forwarded before the controller knew the recreated Service', async () => {
+    const [server, port, nodePort] = [servers[0]!, 7100, 30_710];
+    const served = { name: 'steady', protocol: 'UDP', port };
+    await serveSteady(cluster.bed.manifest, server.netns, 'early', port);
+    const early = (at: number) => service('early', 'red', [{ ...served, nodePort: at }], { type: 'NodePort' });
+    await cluster.apply(early(nodePort + 1), ...endpointSlices('early', 'red', [served], [server]));
+    const addresses = scene.addressesOf('n1');
+    await eventually('the Service is exposed', 30, async () =>
+      (await cluster.kubectl('get', 'vpc/red', '-o', 'jsonpath={.status.exposedServices}')).includes('red/early'),
+    );
+    await cluster.controller.stop();
+    await cluster.kubectl('-n', 'red', 'delete', 'service/early');
+    await cluster.apply(early(nodePort));
+    const flows = addresses.map((address) => new SteadyFlow(scene.outside.netns, 'udp', address, nodePort));
+    try {
+      await eventually('n1 forwards both flows into the link', 30, async () => {
+        const { stdout } = await cluster.fromNode('n1')('conntrack', ['-L', '-p', 'udp', '--dst-nat']);
+        return stdout.match(new RegExp(`dport=${nodePort} .* src=(169\\.254|fdc7)`, 'g'))?.length === flows.length;
+      });
+      await cluster.restartController();
+      await untilAnswered(flows, (answer) => answer.startsWith('early'));
+    } finally {
+      await Promise.all(flows.map((flow) => flow.stop()));
+    }
+  });
 
   it('work with a controller that does not translate relay ports', async () => {
     await cluster.controller.kill();

@@ -7,7 +7,7 @@ metadata: {name: red}
 ---
 kind: Subnet
 metadata: {name: red}
-spec: {vpc: red, cidrs: [10.1.0.0/24, 'fd00:1::/64']}
+spec: {vpc: red, cidrs: [10.1.0.0/24, 'fd00:1::/64'], namespaceSelector: {}}
 ---
 kind: ProviderNetwork
 metadata: {name: physnet}
