@@ -5,8 +5,9 @@
 
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
 import { testedKubernetes, untestedKubernetes } from '../../src/kube/releases.ts';
+import { ciliumPolicyName } from '../../src/model/cilium-policy.ts';
 import { isSecondary } from './chart-role.ts';
-import { ciliumBypassKeys, ciliumBypassWarning, ciliumPolicyName } from './other-plugins.ts';
+import { ciliumBypassKeys, ciliumBypassWarning } from './other-plugins.ts';
 import { apiServerConfigMap } from './programs.ts';
 
 const apiServer = `{{- if not (or ${isSecondary} (.Values.apiServer).host (lookup "v1" "ConfigMap" "${systemNamespace}" "${apiServerConfigMap}")) }}

@@ -1,4 +1,5 @@
 /** The other network plugins that the installer and the Helm chart recognise. */
+import { ciliumPolicyName } from '../../src/model/cilium-policy.ts';
 
 /** The plugins by the names of their DaemonSets. */
 export const otherPlugins: Readonly<Record<string, string>> = {
@@ -31,8 +32,5 @@ export const ciliumBypassKeys: readonly string[] = [
   'enable-bpf-masquerade',
   'enable-node-port',
 ];
-
-/** The CiliumClusterwideNetworkPolicy of the manual, which closes these ports. */
-export const ciliumPolicyName = 'subnetes-tunnel-ports';
 
 export const ciliumBypassWarning = `Cilium can forward packets past nftables, so any pod may be able to send into any Vpc through the tunnel ports: apply the policy ${ciliumPolicyName} from docs/install/cilium.md`;

@@ -6,7 +6,7 @@ import { paced, type Tick } from '../../manifests/tick.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
 import { tooLargeMessage } from '../../model/policies/policy-size.ts';
-import type { Role } from '../../model/role.ts';
+import { hasFeature, type Role } from '../../model/role.ts';
 import { equal } from '../../store/equal.ts';
 import type { World } from '../../store/store.ts';
 import { assumedServices, withServiceAddresses } from '../assumed-services.ts';
@@ -50,9 +50,11 @@ export function examine(files: readonly ManifestFile[], tick?: Tick, role?: Role
   const sound = checked.flatMap(({ document, isSound }) => (isSound ? [document] : []));
   const unsound = new Set(checked.flatMap(({ document, isSound }) => (isSound ? [] : [document.object.metadata.name])));
   const together = conflicts(sound, unsound, tick, role);
+  // Beside another plugin, that plugin enforces its own policies.
+  const isAlone = hasFeature(together.simulation.world, 'mainInterface');
   const findings = [
     ...files.flatMap(textFindings),
-    ...checked.flatMap(({ findings }) => findings),
+    ...checked.flatMap(({ findings }) => findings).filter(({ code }) => isAlone || code !== 'NotEnforced'),
     ...duplicates(documents),
     ...together.findings,
   ].sort(byPlace);

@@ -194,3 +194,11 @@ describe('a plan against files', () => {
     for (const id of ['Pod/default/web-0', 'NetworkPolicy/default/a']) assert.ok(lines.includes(`delete ${id}`), lines);
   });
 });
+
+describe("another plugin's policy", () => {
+  it('is no mistake beside that plugin', () => {
+    const file = readManifest('a.yaml', object('cilium.io/v2', 'CiliumNetworkPolicy', ''));
+    assert.equal(lint([file])[0]?.code, 'NotEnforced');
+    assert.deepEqual(lint([file], undefined, 'Secondary'), []);
+  });
+});

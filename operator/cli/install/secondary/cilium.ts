@@ -3,10 +3,11 @@
  * hook of nftables, and after Cilium's SNAT the receiver can't tell a pod's packet from its node's.
  */
 import { configMaps, daemonSets } from '../../../../src/kube/built-in.ts';
+import { ciliumPolicyName } from '../../../../src/model/cilium-policy.ts';
 import { linkPorts } from '../../../../src/net/cluster-link.ts';
 import { evpnPort } from '../../../../src/net/evpn.ts';
 import { relayUdpPort, tunnelPorts } from '../../../../src/net/tunnel.ts';
-import { ciliumBypassKeys, ciliumBypassWarning, ciliumPolicyName } from '../../../install/other-plugins.ts';
+import { ciliumBypassKeys, ciliumBypassWarning } from '../../../install/other-plugins.ts';
 import type { Api } from '../../cluster/api.ts';
 import type { DaemonSetObject } from '../../cluster/cluster-facts.ts';
 
