@@ -33,6 +33,8 @@ export const underlayHostAddress = {
   far: { ipv4: '198.51.100.1', ipv6: '2001:db8:51::1' },
 } as const;
 
+const underlayRanges = { ipv4: '172.30.0.0/24', ipv6: 'fd30::/64' } as const;
+
 /** A host of the outside world: a network namespace whose interface is eth0. */
 export class ExternalHost {
   readonly name: string;
@@ -126,7 +128,7 @@ export class External {
         netns,
         own: ['10.255.0.2', 'fdff::2'],
         other: ['10.255.0.1', 'fdff::1'],
-        networks: ['172.30.0.0/24', 'fd30::/64'],
+        networks: Object.values(underlayRanges),
       },
     ];
     await run('ip', ['link', 'add', 'site', 'netns', outside, 'type', 'veth', 'peer', 'name', 'site', 'netns', netns]);
@@ -223,6 +225,7 @@ export class External {
       run('ip', ['-n', netns, '-batch', '-'], { input: `${commands.join('\n')}\n` }),
     ]);
     await Promise.all([withoutChecksumOffload(underlay, cable), withoutChecksumOffload(netns, 'eth0')]);
+    await forwardNothingBetweenNodes(netns);
   }
 
   // A cable between a port of the physical switch and an interface of a namespace, both ends up.
@@ -242,6 +245,18 @@ export class External {
 async function forward(netns: string, enabled: boolean): Promise<void> {
   const settings = ['net.ipv4.ip_forward', 'net.ipv6.conf.all.forwarding'].map((name) => `${name}=${enabled ? 1 : 0}`);
   await run('sysctl', ['-q', '-w', ...settings], { netns });
+}
+
+/**
+ * While ovs-vswitchd reloads the node's routes, its userspace datapath can send a tunnel packet to the default router. If that packet arrived, the other
+ * node would learn the router's MAC address for the sender and answer the same way, and the tunnel would fail when the router stops forwarding.
+ */
+async function forwardNothingBetweenNodes(netns: string): Promise<void> {
+  if (kernelDatapath) return;
+  for (const [family, range] of Object.entries(underlayRanges)) {
+    const rule = ['iif', 'eth0', 'from', range, 'to', range, 'blackhole'];
+    await run('ip', ['-n', netns, family === 'ipv4' ? '-4' : '-6', 'rule', 'add', ...rule]);
+  }
 }
 
 // The userspace datapath passes on unfinished checksums, which the receiving kernel then drops: ping works, TCP hangs.

@@ -215,6 +215,26 @@ describe('test bed', function () {
     }
   });
 
+  it("keeps its tunnels when a router stops that a node's switch has used by mistake", async function () {
+    if (kernelDatapath) this.skip();
+    const bed = await Bed.up({ nodes: 2, external: true });
+    try {
+      const from = inNamespace((await wirePair(bed)).a);
+      const [node, peer] = [bed.node('n1'), `${bed.node('n2').address.ipv4}/32`];
+      await bed.external.routeFromNodes(await bed.external.host({ name: 'site', addresses: [] }), []);
+      await assertReaches(from, '10.0.0.2');
+      // The switch uses the router for a moment while it reloads the node's routes.
+      await node.exec('ip', ['route', 'add', peer, 'via', underlayHostAddress.ipv4]);
+      await ping(from, '10.0.0.2', { count: 5 });
+      await node.exec('ip', ['route', 'delete', peer]);
+      await assertReaches(from, '10.0.0.2');
+      await bed.external.removeHosts();
+      await assertReaches(from, '10.0.0.2', 'the other node without the router');
+    } finally {
+      await bed.down();
+    }
+  });
+
   it('restarts a killed ovs-vswitchd and ovn-controller with their ports', async () => {
     const bed = await Bed.up({ nodes: 2 });
     try {
