@@ -20,12 +20,17 @@ interface Shared {
 }
 
 let shared: Shared | undefined;
+let hasBorrowerFailed = false;
 
-// This module is imported while mocha loads a test file, so this is a hook of the whole process.
+// This module is imported while mocha loads a test file, so these are hooks of the whole process.
 after(() => shared?.cluster.down());
+afterEach(function () {
+  hasBorrowerFailed ||= this.currentTest?.isFailed() === true;
+});
 
 /** The shared cluster: nodes n1 and n2, and hosts outside. */
 export async function borrowCluster(): Promise<Cluster> {
+  hasBorrowerFailed = false;
   shared ??= await start();
   return shared.cluster;
 }
@@ -35,11 +40,12 @@ export function firstReplies(): readonly number[] {
   return shared?.firstReplies ?? [];
 }
 
-/** Deletes what the borrower created. If that fails, the next file gets a new cluster. */
+/** Deletes what the borrower created. If that or one of its tests fails, the next file gets a new cluster. */
 export async function returnCluster(): Promise<void> {
   const returned = shared;
   if (returned === undefined) return;
   shared = undefined;
+  if (hasBorrowerFailed) return returned.cluster.down();
   try {
     await clean(returned);
     returned.cluster.judgeLease();
