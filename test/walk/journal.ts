@@ -1,9 +1,12 @@
 // What a walk has found and counted.
+import type { NodeState } from './stage/node-state.ts';
 
 export interface Fault {
   /** The oracle and what it looked at, such as `packets: NodePort`. Shrinking keeps the title. */
   readonly title: string;
   readonly lines: readonly string[];
+  /** From the moment of the fault, because conntrack entries expire before the other checks have ended. */
+  readonly state?: NodeState | undefined;
 }
 
 export class Journal {
@@ -11,8 +14,8 @@ export class Journal {
   readonly #faults: Fault[] = [];
 
   /** Does nothing without lines. */
-  report(title: string, lines: readonly string[]): void {
-    if (lines.length > 0) this.#faults.push({ title, lines });
+  report(title: string, lines: readonly string[], state?: NodeState): void {
+    if (lines.length > 0) this.#faults.push({ title, lines, state });
   }
 
   /** The faults since the last call. */

@@ -1,31 +1,12 @@
 // The files that a walk leaves.
 import { appendFileSync, copyFileSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { run } from '../../tools/command.ts';
-import type { BedNode } from '../support/bed/bed-node.ts';
 import type { Fault, Journal } from './journal.ts';
-import { askController } from './stage/ovn.ts';
+import { stateOf } from './stage/node-state.ts';
 import type { Stage } from './stage/stage.ts';
 
 const text = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
-
-/** What decides about a packet on a node, and is in no database. A daemon that does not answer leaves its error instead. */
-async function keepState(node: BedNode, folder: string): Promise<void> {
-  const printed = async (program: string, ...args: readonly string[]) => (await node.exec(program, args)).stdout;
-  const files = {
-    'switch-connections': node.appctl('ovs-vswitchd', 'dpctl/dump-conntrack'),
-    'kernel-connections': printed('conntrack', '-L'),
-    zones: askController(node, 'ct-zone-list'),
-    flows: printed('ovs-ofctl', '-O', 'OpenFlow15', 'dump-flows', 'br-int'),
-    nftables: printed('nft', 'list', 'ruleset'),
-  };
-  mkdirSync(folder);
-  await Promise.all(
-    Object.entries(files).map(async ([name, content]) =>
-      writeFileSync(join(folder, name), await content.catch(String)),
-    ),
-  );
-}
 
 export class Output {
   readonly folder: string;
@@ -54,13 +35,21 @@ export class Output {
   }
 
   /** @returns the fault's folder */
-  async keepFault(number: number, { title, lines }: Fault, steps: readonly string[], stage: Stage): Promise<string> {
+  async keepFault(
+    number: number,
+    { title, lines, state }: Fault,
+    steps: readonly string[],
+    stage: Stage,
+  ): Promise<string> {
     const folder = join(this.folder, `fault-${number}`);
     mkdirSync(folder);
     writeFileSync(join(folder, 'fault'), text([title, ...lines]));
     writeFileSync(join(folder, 'objects.json'), JSON.stringify(stage.objects.all(), undefined, 1));
     this.writeSteps(join(folder, 'steps'), title, steps);
-    await Promise.all(stage.nodes.running.map((node) => keepState(node, join(folder, node.name))));
+    for (const [file, content] of state ?? (await stateOf(stage.nodes.running))) {
+      mkdirSync(dirname(join(folder, file)), { recursive: true });
+      writeFileSync(join(folder, file), content);
+    }
     this.keepDatabases(stage, folder);
     const logs = ['.', '-name', '*.log', '-exec', 'cp', '--parents', '-t', resolve(folder), '{}', '+'];
     await run('find', logs, { cwd: stage.cluster.bed.directory });

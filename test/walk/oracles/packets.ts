@@ -2,6 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { patient } from '../../../tools/patience.ts';
 import type { Journal } from '../journal.ts';
+import { stateOf } from '../stage/node-state.ts';
 import type { Stage } from '../stage/stage.ts';
 import type { Answer } from '../stage/witnesses.ts';
 import { type Cell, describe, isRight, paths } from './expected/cell.ts';
@@ -38,10 +39,12 @@ export async function checkCells(stage: Stage, journal: Journal, cells: readonly
     if (attempts++ === 0) journal.count('connections that were tried again', wrong.size);
     return [...wrong].map(([cell, answer]) => describe(cell, answer));
   });
+  const state = wrong.size > 0 ? await stateOf(stage.nodes.running) : undefined;
   for (const path of paths)
     journal.report(
       `packets: ${path}`,
       [...wrong].flatMap(([cell, answer]) => (cell.path === path ? describe(cell, answer) : [])),
+      state,
     );
   for (const { path, must, may } of cells)
     journal.count(`${must ? 'open' : may.length > 0 ? 'unsure' : 'blocked'}: ${path}`);
