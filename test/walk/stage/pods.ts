@@ -1,8 +1,9 @@
 // The pods that run, and the EndpointSlices that Kubernetes would write for them.
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { isInRanges, parseCidrs } from '../../../src/net/cidr.ts';
 import type { KubeObject } from '../../support/bed/kube-api.ts';
 import { endpointSlices } from '../../support/expect/objects.ts';
-import { vpcOf } from '../steps/setting.ts';
+import { routers, vpcOf } from '../steps/setting.ts';
 import type { Nodes } from './nodes.ts';
 import { idOfObject, type Objects } from './objects.ts';
 
@@ -29,11 +30,17 @@ export const machineOf = ({ metadata }: KubeObject): string | undefined => metad
 export const isMigrationTarget = (pod: KubeObject): boolean =>
   machineOf(pod) !== undefined && pod.metadata.labels?.['kubevirt.io/nodeName'] !== pod.spec?.nodeName;
 
+/** The label decides only until the pod has an address, because a pod that starts while its Subnet is missing joins the default Subnet. */
+function isPhysical({ metadata, status }: KubeObject): boolean {
+  if (metadata.namespace !== 'front') return false;
+  if (!status?.podIP) return metadata.labels?.place === 'b';
+  return isInRanges(parseCidrs(routers.office.cidrs), String(status.podIP));
+}
+
 /** Whether a pod's node lets it work. A pod on the physical network needs the node's link to it. */
-export function canWork({ metadata, spec }: KubeObject, nodes: Nodes): boolean {
-  const node = String(spec?.nodeName);
-  const isPhysical = metadata.namespace === 'front' && metadata.labels?.place === 'b';
-  return nodes.isOn(node) && !(isPhysical && nodes.stateOf(node) === 'unplugged');
+export function canWork(pod: KubeObject, nodes: Nodes): boolean {
+  const node = String(pod.spec?.nodeName);
+  return nodes.isOn(node) && !(isPhysical(pod) && nodes.stateOf(node) === 'unplugged');
 }
 
 /** The pods that would be Ready. */
