@@ -6,6 +6,7 @@ import { openFlow, southboundOf, withoutZones } from '../../support/recomputatio
 import { isNeighbourFlow } from '../../support/recomputation/harmless.ts';
 import type { Journal } from '../journal.ts';
 import type { Stage } from '../stage/stage.ts';
+import { checkHistory } from './history.ts';
 import { persistent } from './packets.ts';
 
 export async function takeInventory({ cluster, ovn }: Stage): Promise<Inventory> {
@@ -26,6 +27,8 @@ export async function takeInventory({ cluster, ovn }: Stage): Promise<Inventory>
 export async function checkResidue(stage: Stage, journal: Journal, first: Inventory): Promise<void> {
   await stage.clear();
   journal.report('quiescence', await stage.settle());
+  // OVN keeps the flows of a Subnet whose last pod has left until it recomputes. This check recomputes, and reports any harmful difference.
+  await checkHistory(stage, journal);
   // A node that joins again gets other addresses, keys and port numbers, so only the amount of each kind of thing can be compared.
   const matters = ({ lost, left }: InventoryDifference): boolean =>
     !stage.nodes.hasRejoined || lost.length !== left.length;
