@@ -1,8 +1,7 @@
 /** What links to other clusters need of a border node's kernel: a guard for their tunnels, and WireGuard under those that are encrypted. */
 import { borderDevice } from '../../kernel/marks.ts';
-import { chain, ipOf, set } from '../../kernel/nft.ts';
+import { addressMatches, chain } from '../../kernel/nft.ts';
 import { type KernelObject, link, sysctl, type Table, table } from '../../kernel/objects.ts';
-import { bothFamilies, familyOf } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { innerRange, linkOverhead, linkPorts } from '../../net/cluster-link.ts';
 import type { World } from '../../store/store.ts';
@@ -24,7 +23,7 @@ export function borderKernel(world: World<AgentInputs>, node: string): ReadonlyM
   const links = world.derive(borderLinks, node);
   const groups = new Map<string, readonly KernelObject[]>();
   const clear = links.flatMap(({ tunnel }) => (tunnel.encrypted ? [] : tunnel.remotes.map(({ address }) => address)));
-  if (clear.length > 0) groups.set('guard', [clearGuard([...new Set(clear)].sort())]);
+  if (clear.length > 0) groups.set('guard', [clearGuard(clear.toSorted())]);
   const encrypted = links.filter(({ tunnel }) => tunnel.encrypted);
   return encrypted.length > 0 ? groups.set('wireguard', deviceObjects(encrypted)) : groups;
 }
@@ -36,10 +35,7 @@ const clearGuard = (addresses: readonly string[]): Table =>
     chain(
       'forward',
       'type filter hook forward priority raw; policy accept;',
-      bothFamilies.flatMap((family) => {
-        const own = addresses.filter((address) => familyOf(address) === family);
-        return own.length === 0 ? [] : [`${ipOf(family)} daddr ${set(own)} udp dport ${linkPorts.clear} drop`];
-      }),
+      addressMatches('daddr', addresses).map((match) => `${match} udp dport ${linkPorts.clear} drop`),
     ),
   );
 

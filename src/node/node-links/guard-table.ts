@@ -3,10 +3,10 @@
  * This table closes what only the node's kernel knows, such as a second address of the node, and limits the connections of each link.
  */
 
-import { ipOf, quoted, set, veths as usualVeths } from '../../kernel/nft.ts';
+import { addressMatches, ipOf, quoted, set, veths as usualVeths } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import type { TableContent } from '../../kernel/table-content.ts';
-import { bothFamilies, familyOf } from '../../net/address.ts';
+import { familyOf } from '../../net/address.ts';
 import { hybridDevice } from '../../net/hybrid.ts';
 import type { BalancedPort } from './link-endpoints.ts';
 import type { LinkedPort, NodeLink } from './node-links.ts';
@@ -96,9 +96,6 @@ const endpointRules = ({ protocol, endpoints }: BalancedPort): readonly string[]
   );
 
 function clusterServiceRules(ports: readonly LinkedPort[]): readonly string[] {
-  const addresses = [...new Set(ports.map(({ address }) => address))];
-  return bothFamilies.flatMap((family) => {
-    const own = addresses.filter((address) => familyOf(address) === family);
-    return own.length === 0 ? [] : [`ct original ${ipOf(family)} daddr ${set(own)} accept`];
-  });
+  const addresses = ports.map(({ address }) => address);
+  return addressMatches('daddr', addresses).map((match) => `ct original ${match} accept`);
 }

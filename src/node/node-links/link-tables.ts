@@ -233,10 +233,10 @@ export const linksTableOf = (
     ]),
     ...chain('output', 'type filter hook output priority filter; policy accept;', [
       `oifname ${veths} ct status dnat accept`,
-      ...bothFamilies.flatMap((family) => {
-        const own = [...new Set(offered.map(({ address }) => address))].filter((each) => familyOf(each) === family);
-        return own.length === 0 ? [] : [`oifname ${veths} ${ipOf(family)} daddr ${set(own)} accept`];
-      }),
+      ...addressMatches(
+        'daddr',
+        offered.map(({ address }) => address),
+      ).map((match) => `oifname ${veths} ${match} accept`),
       `oifname ${veths} ct state new reject with icmpx no-route`,
     ]),
     // Before the table of Services, whose translation would choose a new source port. The mark is that table's.
