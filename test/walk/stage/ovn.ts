@@ -18,8 +18,8 @@ export const askNorthd = (bed: Bed, command: string): Promise<string> =>
 export const askController = (node: BedNode, command: string): Promise<string> =>
   control(join(node.directory, `ovn-controller.${node.daemon('ovn-controller').pid}.ctl`), command);
 
-/** Resolves after two turns of ovs-vswitchd's main loop, which also forwards the packets of the userspace datapath. */
-export async function awaitSwitch(node: BedNode): Promise<void> {
+/** Resolves after two turns of ovs-vswitchd's main loop. */
+export async function awaitMainLoop(node: BedNode): Promise<void> {
   for (const _turn of [1, 2]) await control(join(node.directory, 'ovs-vswitchd.ctl'), 'version');
 }
 

@@ -12,9 +12,10 @@ import { Daemons } from './daemons.ts';
 import { Machines } from './machines.ts';
 import { Nodes } from './nodes.ts';
 import { idOfObject, Objects } from './objects.ts';
-import { awaitSwitch, Ovn } from './ovn.ts';
+import { Ovn } from './ovn.ts';
 import { type LivePod, livePods, witnessName, writeEndpointSlices } from './pods.ts';
 import { unfinished } from './unfinished.ts';
+import { awaitUpcalls } from './upcalls.ts';
 import { Witnesses } from './witnesses.ts';
 
 export class Stage {
@@ -25,7 +26,7 @@ export class Stage {
   readonly machines: Machines;
   readonly daemons: Daemons;
   readonly ovn = new Ovn();
-  readonly witnesses = new Witnesses(() => Promise.all(this.nodes.running.map(awaitSwitch)));
+  readonly witnesses = new Witnesses(() => awaitUpcalls(this.nodes.running));
   /** Everything that the steps have asked for at some time since {@link forgetPast}. */
   readonly past = new Set<ManifestObject>();
   /** How long {@link settle} waits. */
