@@ -133,7 +133,7 @@ describe('the controller and what others do', function () {
     });
   });
 
-  it('writes nothing but the Lease and one epoch when it restarts and nothing has changed', async () => {
+  it('writes nothing but the Lease, one epoch and its periodic warning when it restarts and nothing has changed', async () => {
     const wanted = snapshot();
     await bed.controller.stop();
     await bed.northdAnswered();
@@ -156,10 +156,15 @@ describe('the controller and what others do', function () {
     const pod = await bed.createPod('afterwards', { namespace: 'team' });
     const before = await bed.until('its IP', () => bed.ipsOf(pod)[0]);
     bed.northbound.replica.off('changes', watch);
-    const writes = (await bed.writesUntil(start, (some) => some.length > 0)).filter(
-      ({ name, resource }) => name !== before.metadata.name && resource !== 'subnets',
+    // The bed's OVN counts as the user's own, so every leader warns about its known faults.
+    const all = await bed.writesUntil(start, (some) => some.some(({ resource }) => resource === 'events'));
+    const writes = all.filter(({ name, resource }) => name !== before.metadata.name && resource !== 'subnets');
+    assert.deepEqual(
+      writes.map(({ resource }) => resource),
+      ['events'],
     );
-    assert.deepEqual(writes, []);
+    const path = `/apis/events.k8s.io/v1/namespaces/default/events/${writes[0]?.name}`;
+    assert.equal((await bed.bed.kube.api.call<{ reason: string }>('GET', path)).reason, 'OvnHasKnownFaults');
     assert.deepEqual(
       touched.filter((change) => change !== 'insert Logical_Switch_Port' && change !== 'modify Logical_Switch'),
       ['modify NB_Global'],
