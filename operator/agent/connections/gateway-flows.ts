@@ -40,18 +40,18 @@ export class GatewayFlows {
   /** The Gateways that have changed since the last search began. A label on a namespace changes many pods, and one record is enough for all. */
   readonly #changed = new Set<string>();
   #gateways: readonly GatewaySnat[] = [];
-  readonly #saved: SavedRules<Saved>;
+  readonly #saved: SavedRules<Saved, Earlier>;
   #ofPreviousAgent: Saved | undefined;
   /** The addresses that had Egresses under the previous agent, and that no watch has shown yet. */
   #unseen = new Set<string>();
 
   constructor(store: Store<AgentInputs>, connections: ConnectionReconciler, folder: string, log: Log) {
-    this.#saved = new SavedRules(folder, 'gateway-snat', log);
     this.#store = store;
     this.#sweeps = connections.register((changes) => {
       this.#changed.clear();
       return this.#gateways.flatMap((gateway) => this.#search(gateway, changes) ?? []);
     });
+    this.#saved = new SavedRules(folder, 'gateway-snat', log, this.#sweeps);
   }
 
   /** Reads the rules of the previous agent. Must be called first. */

@@ -8,13 +8,13 @@ import { SavedRules } from './saved-rules.ts';
 export function staleConnections(check: Check, core: Core): Task {
   const { options, node, store, followed, kernel, connections, log } = core;
   const { name, file, nftTable, quietPauseMs } = check;
-  const saved = file && new SavedRules(dirname(options.cniSocket), file.name, log);
   let state: unknown;
   let recalled: unknown;
   const sweeps = connections.register(
     (changes) => (state === undefined ? [] : check.searches(changes, state, store.world, node)),
     quietPauseMs,
   );
+  const saved = file && new SavedRules(dirname(options.cniSocket), file.name, log, sweeps);
   const update = (now: unknown): void => {
     const changes = file && recalled ? file.changes(recalled, now) : check.changes(state, now, store.world);
     for (const change of changes) sweeps.add(change);

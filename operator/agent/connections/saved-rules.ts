@@ -1,33 +1,53 @@
 /** Keeps translation rules in a file, so that the next agent finds the edits that happened while no agent ran. A boot empties the folder, as it does connection tracking. */
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import type { Log } from '../../../src/log.ts';
 import { gather, Retrigger } from '../host/retrigger.ts';
+import type { Noticed, Sweeps } from './sweeps.ts';
 
-/** One file. A release that changes the type `Rules` must choose another name. */
-export class SavedRules<Rules> {
-  readonly #file: string;
+// Rules contain maps and big integers, which JSON does not have.
+const encode = (content: unknown): string => serialize(content).toString('base64');
+
+const readContent = <Content>(file: string): Promise<Content | undefined> =>
+  readFile(file, 'utf8')
+    .then((text) => deserialize(Buffer.from(text, 'base64')) as Content)
+    .catch(() => undefined);
+
+/** A killed agent leaves the old or the new content. The file need not survive a boot, so nothing waits for the disk. */
+async function write(file: string, text: string): Promise<void> {
+  await writeFile(`${file}.new`, text, { mode: 0o600 });
+  await rename(`${file}.new`, file);
+}
+
+/** A release that changes the type `Rules` or `Change` must choose another name. */
+export class SavedRules<Rules, Change = never> {
+  readonly #rulesFile: string;
+  readonly #changesFile: string;
+  readonly #sweeps: Sweeps<Change> | undefined;
   readonly #saving: Retrigger;
   #rules: (() => Rules) | undefined;
+  #savedChanges: readonly Noticed<Change>[] = [];
 
-  constructor(folder: string, name: string, log: Log) {
-    this.#file = join(folder, `${name}.rules`);
-    // Rules contain maps and big integers, which JSON does not have.
-    const write = () => writeFile(this.#file, serialize(this.#rules?.()).toString('base64'), { mode: 0o600 });
-    const onError = (error: unknown) => log.warn(`cannot write ${this.#file}; retrying`, { error });
-    this.#saving = new Retrigger(write, { onError, gatherMs: gather.atLeisure });
+  /** @param sweeps their unfinished changes go into a second file, because the new rules no longer show them */
+  constructor(folder: string, name: string, log: Log, sweeps?: Sweeps<Change>) {
+    this.#rulesFile = join(folder, `${name}.rules`);
+    this.#changesFile = join(folder, `${name}.changes`);
+    this.#sweeps = sweeps;
+    const onError = (error: unknown) => log.warn(`cannot write ${this.#rulesFile}; retrying`, { error });
+    this.#saving = new Retrigger(() => this.#write(), { onError, gatherMs: gather.atLeisure });
+    if (sweeps) sweeps.onFinished = () => this.#saving.raise();
   }
 
   /** The rules of the previous agent; `undefined` if the file is missing or damaged. */
-  read(): Promise<Rules | undefined> {
-    return readFile(this.#file, 'utf8')
-      .then((text) => deserialize(Buffer.from(text, 'base64')) as Rules)
-      .catch(() => undefined);
+  async read(): Promise<Rules | undefined> {
+    this.#savedChanges = (await readContent<Noticed<Change>[]>(this.#changesFile)) ?? [];
+    return readContent(this.#rulesFile);
   }
 
-  /** Many changes cause one write, and only that write calls `rules`. */
+  /** Many changes cause one write, and only that write calls `rules`. The first call resumes the previous agent's searches, which need the present rules. */
   save(rules: () => Rules): void {
+    if (!this.#rules) this.#sweeps?.resume(this.#savedChanges);
     this.#rules = rules;
     this.#saving.raise();
   }
@@ -35,5 +55,14 @@ export class SavedRules<Rules> {
   /** Resolves when no write is under way. */
   stop(): Promise<void> {
     return this.#saving.stop();
+  }
+
+  /** The changes come first, so that a crash between the two files loses none. */
+  async #write(): Promise<void> {
+    const [changes, rules] = [this.#sweeps?.unfinished ?? [], encode(this.#rules?.())];
+    const isSaved = changes.length === this.#savedChanges.length && changes.at(-1) === this.#savedChanges.at(-1);
+    if (!isSaved) await write(this.#changesFile, encode(changes));
+    this.#savedChanges = changes;
+    await write(this.#rulesFile, rules);
   }
 }

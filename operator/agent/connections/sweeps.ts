@@ -25,11 +25,19 @@ const NEVER = Number.POSITIVE_INFINITY;
  */
 export type Found = 'nothing' | 'suspected' | 'pending';
 
+/** A change, and the `Date.now()` at which an agent first saw it. */
+export interface Noticed<Change> {
+  readonly change: Change;
+  readonly date: number;
+}
+
 /** The recent changes of one check, and the time of its next search. */
 export class Sweeps<Change> {
+  /** Called when changes have left {@link unfinished}. */
+  onFinished = (): void => {};
   readonly #onDue: (at: number) => void;
   readonly #quietPauseMs: number;
-  #changes: { readonly change: Change; readonly at: number }[] = [];
+  #changes: (Noticed<Change> & { readonly at: number })[] = [];
   #scheduledAt = NEVER;
   #requestedAt = NEVER;
   #restsUntil = 0;
@@ -47,10 +55,20 @@ export class Sweeps<Change> {
     return this.#isRunning ? NEVER : Math.min(this.#scheduledAt, this.#requestedAt);
   }
 
+  /** The changes whose searches are not over. */
+  get unfinished(): readonly Noticed<Change>[] {
+    return [...this.#changes];
+  }
+
+  /** Takes over the searches of the previous agent. The age limit keeps the list from growing in a crash loop. */
+  resume(unfinished: readonly Noticed<Change>[]): void {
+    for (const { change, date } of unfinished) if (Date.now() - date < LONGEST_WINDOW_MS) this.add(change, date);
+  }
+
   /** Notes a change. All searches of the next minute get it. */
-  add(change: Change): void {
+  add(change: Change, date = Date.now()): void {
     const at = performance.now();
-    this.#changes.push({ change, at });
+    this.#changes.push({ change, date, at });
     this.#scheduledAt = Math.min(this.#scheduledAt, Math.max(at + FIRST_PAUSE_MS, this.#restsUntil));
     this.#onDue(this.dueAt);
   }
@@ -82,7 +100,9 @@ export class Sweeps<Change> {
     const shortestMs = hasFound ? SHORT_PAUSE_MS : this.#quietPauseMs;
     this.#restsUntil = end + Math.max(shortestMs, hasFound && isRecent ? 0 : REST_FACTOR * (end - start));
     const windowMs = start - this.#pendingAt < AFTER_PENDING_MS ? LONGEST_WINDOW_MS : WINDOW_MS;
+    const count = this.#changes.length;
     this.#changes = this.#changes.filter(({ at }) => start - at < windowMs);
+    if (this.#changes.length < count) this.onFinished();
     const latest = this.#changes.at(-1);
     // The pauses double while nothing is found.
     const pauseMs = hasFound || !latest ? 0 : start - Math.max(latest.at, this.#pendingAt);

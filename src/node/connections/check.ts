@@ -32,7 +32,7 @@ export interface Check<State = unknown, Change = unknown, Saved = State> {
   changes(before: State | undefined, now: State, world: World<AgentInputs>): Iterable<Change>;
   /** The searches of one round, for the changes of the last minute. */
   searches(changes: readonly Change[], now: State, world: World<AgentInputs>, node: string): readonly Search[];
-  /** Finds the changes that happened while no agent ran. Other releases read the file, so another type `Saved` needs another name. */
+  /** Finds the changes that happened while no agent ran. Other releases read the file, so another type `Saved` or `Change` needs another name. */
   readonly file?: {
     readonly name: string;
     content(state: State): Saved;

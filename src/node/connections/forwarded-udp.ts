@@ -36,7 +36,7 @@ const leadsTo = (action: ForwardAction | undefined, { reply }: Connection): bool
 const hasNeedlessSnat = ({ outside }: Forward, { original, reply }: Connection): boolean =>
   typeof outside === 'object' && reply.destination !== original.source && !appliesSnat(outside, original.source);
 
-export const forwardedUdpFlows: Check<ReadonlyMap<string, Forward>, string> = {
+export const forwardedUdpFlows: Check<ReadonlyMap<string, Forward>, string, readonly string[]> = {
   name: 'UDP ports of the node',
   nftTable: servicesTable,
   state(world, node) {
@@ -45,6 +45,11 @@ export const forwardedUdpFlows: Check<ReadonlyMap<string, Forward>, string> = {
   },
   changes: (before, now) =>
     [...(before?.keys() ?? []), ...now.keys()].filter((port) => !equal(before?.get(port), now.get(port))),
+  file: {
+    name: 'udp-ports',
+    content: (ports) => [...ports.keys()],
+    changes: (saved, now) => new Set([...saved, ...now.keys()]),
+  },
   searches(changes, ports, world, node) {
     if (changes.length === 0 && ports.size === 0) return [];
     const changed = new Set(changes);

@@ -63,10 +63,18 @@ const ofService: Derivation<Inputs, readonly string[]> = {
   },
 };
 
-export const removedUdpEndpoints: Check<ByService<ReadonlySet<string>>, string> = {
+export const removedUdpEndpoints: Check<ByService<ReadonlySet<string>>, string, ReadonlySet<string>> = {
   name: 'UDP endpoints',
   state: (world) => world.derive(udpEndpoints, ''),
   changes: (before, now) => membersOnlyIn(before ?? [], now),
+  file: {
+    name: 'udp-endpoints',
+    content: membersOf,
+    changes(saved, now) {
+      const current = membersOf(now);
+      return [...saved].filter((key) => !current.has(key));
+    },
+  },
   searches(changes, now) {
     const current = membersOf(now);
     const missing = changes.filter((key) => !current.has(key)).map((key) => key.replace(localSuffix, ''));

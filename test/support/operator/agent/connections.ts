@@ -1,5 +1,5 @@
 // An agent's checks of connections, with a real store and reconciler, and with simulated tables and time.
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock } from 'node:test';
@@ -126,6 +126,17 @@ export class SimulatedConnections {
     const stopped = Promise.all([this.reconciler, ...this.#tasks].map((task) => task.stop?.()));
     mock.timers.tick(1000);
     await stopped;
+  }
+
+  /** Stops this agent, and returns the next one on its node, which has not started yet. */
+  async restarted(): Promise<SimulatedConnections> {
+    await this.stop();
+    const files = readdirSync(this.folder).map((name) => [name, readFileSync(join(this.folder, name))] as const);
+    await this.remove();
+    const next = new SimulatedConnections();
+    for (const [name, content] of files) writeFileSync(join(next.folder, name), content);
+    next.listing = this.listing;
+    return next;
   }
 
   async remove(): Promise<void> {

@@ -44,11 +44,13 @@ function hasRoutes(view: View, service: KubeObject): boolean {
 /** Slots without a Service count too, because nothing may answer there. */
 export function toNodePorts(view: View, family: Family): readonly Cell[] {
   return slots.flatMap((slot) =>
-    view.stage.nodes.running.map((node) => {
+    view.stage.nodes.running.flatMap((node) => {
       const service = serviceIn(view, slot);
-      const question = ['outside', view.howWithNat(), node.address[family], nodePortOf(slot)] as const;
       const path = isLocal(service) ? 'NodePort with the policy Local' : 'NodePort';
-      return answeredBy(path, question, ...throughNode(view, service, [node], family));
+      const answers = throughNode(view, service, [node], family);
+      return (['FLOW', view.how()] as const).map((how) =>
+        answeredBy(path, ['outside', how, node.address[family], nodePortOf(slot)], ...answers),
+      );
     }),
   );
 }
