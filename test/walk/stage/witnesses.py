@@ -1,6 +1,6 @@
 # One process with sockets in many network namespaces: server and client for every pod. Each line of input is a request; see witnesses.ts.
 # Every payload names its sender, so a packet that reaches a foreign pod is noticed even if no answer gets back.
-import ctypes, fcntl, json, os, select, socket, struct, sys, time
+import ctypes, errno, fcntl, json, os, select, socket, struct, sys, time
 
 libc = ctypes.CDLL(None, use_errno=True)
 home = os.open('/proc/self/ns/net', os.O_RDONLY)
@@ -79,6 +79,13 @@ def source_for(sender, family, address):
         probe.connect((address, 9))
         return probe.getsockname()[0]
 
+def bind(s, address, port):
+    """On a node, a daemon's connection can have the port. The question must be asked all the same."""
+    try: s.bind((address, port))
+    except OSError as error:
+        if error.errno != errno.EADDRINUSE: raise
+        s.bind((address, 0))
+
 class Wave:
     """Asks questions, a few at a time. It ends when all are answered, or when no answer has come for a while."""
     next_port = 33000 + int(time.time()) % 200 * 100
@@ -101,7 +108,7 @@ class Wave:
         self.sockets.append(s)
         s.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         s.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
-        s.bind((source_for(sender, s.family, address) if how == 'HOLD' else '', FLOW_PORT if how == 'FLOW' else self.ports[index]))
+        bind(s, source_for(sender, s.family, address) if how == 'HOLD' else '', FLOW_PORT if how == 'FLOW' else self.ports[index])
         s.connect_ex((address, port))
         def read():
             try:
