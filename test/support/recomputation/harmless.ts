@@ -7,6 +7,13 @@ export const isNeighbourFlow = (flow: string): boolean => /^table=(66|67|79), pr
 const withoutSample = (flow: string): string =>
   flow.replace(/set_field:0x[\da-f]+\/0xffffffff->xxreg0,(?=set_field:0\/0xffffffff->xreg4)/, '');
 
+/**
+ * The flood flow of a Gateway's link without its conntrack zone. Only a full computation gives a chassisredirect port a zone.
+ * This switch has no ACL and no load balancer, so no packet uses the zone.
+ */
+const withoutUnusedZone = (flow: string): string =>
+  flow.replace(/^(table=46, \S+,reg15=0x8000,metadata=gateway-link\/\S+ actions=)set_field:\w+\/0xffff->reg13,/, '$1');
+
 /** @param fresh all lines of the computation from scratch */
 export function withoutHarmless(
   { missing, stale }: Difference,
@@ -28,6 +35,8 @@ export function withoutHarmless(
     const unsampled = withoutSample(line);
     if (unsampled !== line && (isStale ? missing : stale).some((other) => withoutSample(other) === unsampled))
       return 'which of two ACLs with the same verdict a sample names';
+    if (isStale ? missing.some((other) => withoutUnusedZone(other) === line) : stale.includes(withoutUnusedZone(line)))
+      return 'the conntrack zone of a port that tracks no connection';
     if (isNeighbourFlow(line)) return 'a neighbour that was learned or forgotten meanwhile';
     if (isStale && line.startsWith('table=68,'))
       return 'hairpin detection for a load balancer that the node no longer needs';
