@@ -11,7 +11,7 @@ export interface Assignments {
   of(pod: PodRef, ifname: string): Assignment;
   /** The interface by which the pod's IP objects know the one that a NetworkAttachment gives; `undefined` while there is none. */
   interfaceOf(pod: PodRef, attachment: string): string | undefined;
-  /** Why no Subnet serves a pod, if that is known for sure. */
+  /** Why a pod will get no IP object, if that is known for sure. */
   unserved(pod: PodRef): string | undefined;
   /** Calls back after each change that may concern a pod; returns how to stop that. */
   subscribe(pod: PodRef, ifname: string, listener: () => void): () => void;
