@@ -63,15 +63,21 @@ def hold(s, what):
         else: drop(s)
     watch(s, read)
 
-def speak():
-    unheard.update(held_clients)
-    for s in held_servers:
+def speak(first, count):
+    """Returns whether more servers follow."""
+    if first == 0: unheard.update(held_clients)
+    for s in held_servers[first:first + count]:
         try: s.send(b'!')
         except OSError: pass
+    return first + count < len(held_servers)
 
-def release():
-    for s in [*held_servers, *held_clients.values()]: drop(s)
+def release(first, count):
+    """Returns whether more sockets follow."""
+    sockets = [*held_servers, *held_clients.values()]
+    for s in sockets[first:first + count]: drop(s)
+    if first + count < len(sockets): return True
     for each in (held_servers, held_clients, unheard): each.clear()
+    return False
 
 def source_for(sender, family, address):
     """Among equal IPv6 routes, Linux chooses for an unbound socket before it knows the source address, and may later choose another node."""
@@ -188,9 +194,9 @@ def handle(request):
     elif request['op'] == 'allow':
         for wave in waves:
             if wave.request['id'] == request['wave']: wave.allowed = request['allowed']
-    elif request['op'] == 'speak': speak()
+    elif request['op'] == 'speak': result = speak(request['first'], request['count'])
     elif request['op'] == 'unheard': result = sorted(unheard)
-    elif request['op'] == 'release': release()
+    elif request['op'] == 'release': result = release(request['first'], request['count'])
     elif request['op'] == 'arrivals':
         result = sorted(arrivals)
         arrivals.clear()

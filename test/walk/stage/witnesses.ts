@@ -60,15 +60,15 @@ export class Witnesses {
 
   /** Lets the server of each open connection send something, and returns the connections whose client hears nothing. */
   async deadConnections(seconds: number): Promise<readonly string[]> {
-    await this.#request({ op: 'speak' });
+    await this.#inBatches('speak');
     for (const deadline = performance.now() + seconds * 1000; ; await delay(300)) {
       const unheard = await this.#request<readonly string[]>({ op: 'unheard' });
       if (unheard.length === 0 || performance.now() > deadline) return unheard;
     }
   }
 
-  closeConnections(): Promise<null> {
-    return this.#request({ op: 'release' });
+  closeConnections(): Promise<void> {
+    return this.#inBatches('release');
   }
 
   stop(): void {
@@ -81,6 +81,14 @@ export class Witnesses {
       await delay(batch.milliseconds);
       await this.#switchesCatchUp();
       await this.#request({ op: 'allow', wave, allowed: sent + batch.size });
+    }
+  }
+
+  /** The datapath forgets an idle connection's flows, so its next packet is an upcall too. */
+  async #inBatches(op: 'speak' | 'release'): Promise<void> {
+    for (let first = 0; await this.#request<boolean>({ op, first, count: batch.size }); first += batch.size) {
+      await delay(batch.milliseconds);
+      await this.#switchesCatchUp();
     }
   }
 
