@@ -9,6 +9,9 @@ import type { Stage } from '../stage/stage.ts';
 import { checkHistory } from './history.ts';
 import { persistent } from './packets.ts';
 
+/** The flows with which an agent returns replies through its node. */
+const isReplyFlow = (line: string): boolean => /^(priority=6000\d|table=240),/.test(line);
+
 export async function takeInventory({ cluster, ovn }: Stage): Promise<Inventory> {
   const { lines, datapaths } = southboundOf(await ovn.southbound.dump());
   const flows = await Promise.all(
@@ -27,6 +30,10 @@ export async function takeInventory({ cluster, ovn }: Stage): Promise<Inventory>
 export async function checkResidue(stage: Stage, journal: Journal, first: Inventory): Promise<void> {
   await stage.clear();
   journal.report('quiescence', await stage.settle());
+  // An agent that deletes its flows during the next check would count as a fault of OVN. Flows that stay are reported below.
+  await persistent(async () =>
+    difference(first, await takeInventory(stage)).flatMap(({ left }) => left.filter(isReplyFlow)),
+  );
   // OVN keeps the flows of a Subnet whose last pod has left until it recomputes. This check recomputes, and reports any harmful difference.
   await checkHistory(stage, journal, true);
   // A node that joins again gets other addresses, keys and port numbers, so only the amount of each kind of thing can be compared.
