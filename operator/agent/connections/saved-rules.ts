@@ -29,7 +29,7 @@ export class SavedRules<Rules, Change = never> {
   #rules: (() => Rules) | undefined;
   #savedChanges: readonly Noticed<Change>[] = [];
 
-  /** @param sweeps their unfinished changes go into a second file, because the new rules no longer show them */
+  /** @param sweeps the searches for outdated entries. Their unfinished changes go into a second file, because the next agent can't derive them from the saved rules. */
   constructor(folder: string, name: string, log: Log, sweeps?: Sweeps<Change>) {
     this.#rulesFile = join(folder, `${name}.rules`);
     this.#changesFile = join(folder, `${name}.changes`);
@@ -60,6 +60,7 @@ export class SavedRules<Rules, Change = never> {
   /** The changes come first, so that a crash between the two files loses none. */
   async #write(): Promise<void> {
     const [changes, rules] = [this.#sweeps?.unfinished ?? [], encode(this.#rules?.())];
+    // New changes are only appended, so the length and the last entry identify the list.
     const isSaved = changes.length === this.#savedChanges.length && changes.at(-1) === this.#savedChanges.at(-1);
     if (!isSaved) await write(this.#changesFile, encode(changes));
     this.#savedChanges = changes;

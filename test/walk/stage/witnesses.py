@@ -86,7 +86,7 @@ def source_for(sender, family, address):
         return probe.getsockname()[0]
 
 def bind(s, address, port):
-    """On a node, a daemon's connection can have the port. The question must be asked all the same."""
+    """Falls back to any free port, because a daemon on the same node may be using this one."""
     try: s.bind((address, port))
     except OSError as error:
         if error.errno != errno.EADDRINUSE: raise
