@@ -1,5 +1,6 @@
 // Nothing may be left after all steps are undone.
 import { chassisMacsKey } from '../../../src/node/ownership.ts';
+import { priorities, tables } from '../../../src/openflow/ids.ts';
 import { listNetns } from '../../support/bed/bed-ledger.ts';
 import { difference, type Inventory, type InventoryDifference, inventory } from '../../support/expect/inventory.ts';
 import { openFlow, southboundOf, withoutZones } from '../../support/recomputation/dumps.ts';
@@ -10,7 +11,12 @@ import { checkHistory } from './history.ts';
 import { persistent } from './packets.ts';
 
 /** The flows with which an agent returns replies through its node. */
-const isReplyFlow = (line: string): boolean => /^(priority=6000\d|table=240),/.test(line);
+const isReplyFlow = (line: string): boolean =>
+  [
+    `priority=${priorities.trackReplies},`,
+    `priority=${priorities.skipTracking},`,
+    `table=${tables.trackedReplies},`,
+  ].some((start) => line.startsWith(start));
 
 export async function takeInventory({ cluster, ovn }: Stage): Promise<Inventory> {
   const { lines, datapaths } = southboundOf(await ovn.southbound.dump());
