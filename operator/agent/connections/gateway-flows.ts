@@ -36,19 +36,19 @@ interface Saved {
 export class GatewayFlows {
   readonly #store: Store<AgentInputs>;
   readonly #sweeps: Sweeps<Earlier>;
-  readonly #pods = new Map<string, readonly string[]>();
-  /** The Gateways that have changed since the last search began. A label on a namespace changes many pods, and one record is enough for all. */
-  readonly #changed = new Set<string>();
+  readonly #podsByVpc = new Map<string, Map<string, readonly string[]>>();
+  /** Each Gateway's latest record since the last search began. A label on a namespace changes many pods, and one record is enough for all. */
+  readonly #recorded = new Map<string, PodEgresses>();
   #gateways: readonly GatewaySnat[] = [];
   readonly #saved: SavedRules<Saved, Earlier>;
   #ofPreviousAgent: Saved | undefined;
-  /** The addresses that had Egresses under the previous agent, and that no watch has shown yet. */
+  /** The addresses that had Egresses under an earlier agent, and that no watch has shown yet. */
   #unseen = new Set<string>();
 
   constructor(store: Store<AgentInputs>, connections: ConnectionReconciler, folder: string, log: Log) {
     this.#store = store;
     this.#sweeps = connections.register((changes) => {
-      this.#changed.clear();
+      this.#recorded.clear();
       return this.#gateways.flatMap((gateway) => this.#search(gateway, changes) ?? []);
     });
     this.#saved = new SavedRules(folder, 'gateway-snat', log, this.#sweeps);
@@ -57,7 +57,9 @@ export class GatewayFlows {
   /** Reads the rules of the previous agent. Must be called first. */
   async recall(): Promise<void> {
     this.#ofPreviousAgent = await this.#saved.read();
-    this.#unseen = new Set(this.#ofPreviousAgent?.pods.keys());
+    // An agent that stopped before its watches showed the pods has saved them only in its changes, many of which share one map.
+    const maps = new Set([this.#ofPreviousAgent, ...this.#saved.changes].flatMap((each) => each?.pods ?? []));
+    this.#unseen = new Set([...maps].flatMap((pods) => [...pods.keys()]));
   }
 
   /** Sets the rules. A Gateway that is new to this agent is searched too, because it may have lost an address while no agent ran. */
@@ -71,19 +73,25 @@ export class GatewayFlows {
       if (!equal(before, gateway)) this.#record(before ?? gateway);
     }
     this.#gateways = gateways;
-    this.#saved.save(() => ({ gateways, pods: this.#pods }));
+    this.#save();
   }
 
   /** Sets the Egresses of an address. A pod that starts or ends has no flows to correct, so only `isRunning` starts a search. */
   setEgresses(vpc: string, address: string, egresses: readonly string[], isRunning: boolean): void {
     const key = addressKey(vpc, address);
     this.#unseen.delete(key);
-    if (equal(this.#pods.get(key) ?? [], egresses)) return;
-    for (const gateway of this.#gateways)
-      if (isRunning && gateway.vpc === vpc && !this.#changed.has(gateway.name)) this.#record(gateway);
-    if (egresses.length > 0) this.#pods.set(key, egresses);
-    else this.#pods.delete(key);
-    this.#saved.save(() => ({ gateways: this.#gateways, pods: this.#pods }));
+    const pods = this.#podsOf(vpc);
+    const before = pods.get(key) ?? [];
+    if (equal(before, egresses)) return;
+    for (const gateway of isRunning ? this.#gateways.filter((each) => each.vpc === vpc) : []) {
+      const recorded = this.#recorded.get(gateway.name);
+      if (!recorded || !equal(recorded.get(key) ?? [], before)) this.#record(gateway);
+    }
+    if (egresses.length > 0) pods.set(key, egresses);
+    else pods.delete(key);
+    if (pods.size > 0) this.#podsByVpc.set(vpc, pods);
+    else this.#podsByVpc.delete(vpc);
+    this.#save();
   }
 
   /** Resolves when no write is under way. */
@@ -91,9 +99,21 @@ export class GatewayFlows {
     await this.#saved.stop();
   }
 
+  #podsOf(vpc: string): Map<string, readonly string[]> {
+    return this.#podsByVpc.get(vpc) ?? new Map();
+  }
+
+  #save(): void {
+    this.#saved.save(() => ({
+      gateways: this.#gateways,
+      pods: new Map([...this.#podsByVpc.values()].flatMap((pods) => [...pods])),
+    }));
+  }
+
   #record(gateway: GatewaySnat): void {
-    this.#changed.add(gateway.name);
-    this.#sweeps.add({ gateway, pods: new Map(this.#pods) });
+    const pods = new Map(this.#podsOf(gateway.vpc));
+    this.#recorded.set(gateway.name, pods);
+    this.#sweeps.add({ gateway, pods });
   }
 
   /** Whether OVN has the present spec of an object, whether the controller has still to apply it, or whether the controller has refused it. */
@@ -114,7 +134,7 @@ export class GatewayFlows {
     if (earlier.length === 0 || zone === undefined) return undefined;
     const isOfService = loadBalancerTraffic(world);
     let isAwaited = false;
-    const known = gatewaySnatRules(gateway, this.#pods, (kind, name) => {
+    const known = gatewaySnatRules(gateway, this.#podsOf(gateway.vpc), (kind, name) => {
       const state = this.#stateOf(kind, name);
       isAwaited ||= state === 'awaited';
       return state === 'inEffect';

@@ -45,6 +45,11 @@ export class SavedRules<Rules, Change = never> {
     return readContent(this.#rulesFile);
   }
 
+  /** The unfinished changes in the file. */
+  get changes(): readonly Change[] {
+    return this.#savedChanges.map(({ change }) => change);
+  }
+
   /** Many changes cause one write, and only that write calls `rules`. The first call resumes the previous agent's searches, which need the present rules. */
   save(rules: () => Rules): void {
     if (!this.#rules) this.#sweeps?.resume(this.#savedChanges);

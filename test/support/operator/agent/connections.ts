@@ -69,7 +69,7 @@ export class SimulatedConnections {
   listing = '';
   second = 0;
   readonly #followed = new Followed(this.store);
-  readonly #tasks: Task[] = [];
+  readonly tasks: Task[] = [];
   #onKernelChanged = (_object: object): void => {};
 
   constructor() {
@@ -95,8 +95,8 @@ export class SimulatedConnections {
       connections: this.reconciler,
       log: silentLog,
     };
-    this.#tasks.push(...checks.map((check) => staleConnections(check, core as unknown as Core)));
-    for (const task of this.#tasks) await task.start?.();
+    this.tasks.push(...checks.map((check) => staleConnections(check, core as unknown as Core)));
+    for (const task of this.tasks) await task.start?.();
   }
 
   apply(...lines: readonly string[]): void {
@@ -123,7 +123,7 @@ export class SimulatedConnections {
 
   /** Resolves when the state files are written. */
   async stop(): Promise<void> {
-    const stopped = Promise.all([this.reconciler, ...this.#tasks].map((task) => task.stop?.()));
+    const stopped = Promise.all([this.reconciler, ...this.tasks].map((task) => task.stop?.()));
     mock.timers.tick(1000);
     await stopped;
   }
