@@ -3,8 +3,9 @@
  * moved into a subfolder, which nothing reads or deletes. docs/decisions/node-state.md has the reasons.
  */
 import { existsSync } from 'node:fs';
-import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { writeAtomically } from './write-atomically.ts';
 
 /** The content of `owner.json`. Later releases read it. */
 export interface Owner {
@@ -66,8 +67,7 @@ export class StateFolder {
     if (isForeign) await release?.();
     const place = isForeign ? await this.#setAside(paths ?? (await this.#entries())) : undefined;
     const file = join(this.path, ownerFile);
-    await writeFile(`${file}.new`, `${JSON.stringify(owner)}\n`, { flush: true });
-    await rename(`${file}.new`, file);
+    await writeAtomically(file, `${JSON.stringify(owner)}\n`, { flush: true });
     await syncFolder(this.path);
     return place;
   }

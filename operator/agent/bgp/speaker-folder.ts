@@ -1,10 +1,11 @@
 /** The folder that agent and speaker share. The speaker runs a daemon while its file is there, and starts it from that file. */
 import { existsSync, writeFileSync } from 'node:fs';
-import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { changesOf, parseConfig } from '../../../src/node/bgp/frr-changes.ts';
 import { speakerFolder } from '../../../src/node/bgp/frr-config.ts';
+import { writeAtomically } from '../../process/write-atomically.ts';
 import { removeLearntRoutes } from '../kernel/drivers/learnt-routes.ts';
 import { Vty } from './vty.ts';
 
@@ -43,8 +44,7 @@ export class SpeakerFolder {
     const path = join(this.#path, name);
     if (!lines) return rm(path, { force: true });
     await mkdir(this.#path, { recursive: true });
-    await writeFile(`${path}.new`, `${lines.join('\n')}\n`, { mode: 0o600 });
-    await rename(`${path}.new`, path);
+    await writeAtomically(path, `${lines.join('\n')}\n`, { mode: 0o600 });
   }
 
   open(daemon: 'bgpd' | 'bfdd' | 'zebra'): Promise<Vty | undefined> {

@@ -1,8 +1,9 @@
 /** Keeps translation rules in a file, so that the next agent finds the edits that happened while no agent ran. A boot empties the folder, as it does connection tracking. */
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import type { Log } from '../../../src/log.ts';
+import { writeAtomically } from '../../process/write-atomically.ts';
 import { gather, Retrigger } from '../host/retrigger.ts';
 import type { Noticed, Sweeps } from './sweeps.ts';
 
@@ -14,11 +15,8 @@ const readContent = <Content>(file: string): Promise<Content | undefined> =>
     .then((text) => deserialize(Buffer.from(text, 'base64')) as Content)
     .catch(() => undefined);
 
-/** A killed agent leaves the old or the new content. The file need not survive a boot, so nothing waits for the disk. */
-async function write(file: string, text: string): Promise<void> {
-  await writeFile(`${file}.new`, text, { mode: 0o600 });
-  await rename(`${file}.new`, file);
-}
+/** The file need not survive a boot, so nothing waits for the disk. */
+const write = (file: string, text: string): Promise<void> => writeAtomically(file, text, { mode: 0o600 });
 
 /** A release that changes the type `Rules` or `Change` must choose another name. */
 export class SavedRules<Rules, Change = never> {

@@ -1,10 +1,11 @@
 /** The disk and the ovsdb-server of a member, in its container. */
 
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { Backoff } from '../../../src/backoff.ts';
 import type { Log } from '../../../src/log.ts';
 import { compareReleases } from '../../../src/model/releases.ts';
 import { unfilledKey } from '../../../src/northbound/unfilled.ts';
+import { writeAtomically } from '../../process/write-atomically.ts';
 import { LISTENER_PROBE_MS } from '../timers.ts';
 import { ask, Daemon, raftStateOf } from './daemon.ts';
 import type { Orders } from './duties.ts';
@@ -99,8 +100,7 @@ export class NodeMachine implements Machine {
       remotes: { [`punix:${socketOf(database)}`]: {}, ...port },
       databases: { [fileOf(database)]: { 'service-model': 'clustered' } },
     };
-    await writeFile(`${path}.new`, JSON.stringify(configuration));
-    await rename(`${path}.new`, path);
+    await writeAtomically(path, JSON.stringify(configuration));
     return path;
   }
 

@@ -1,8 +1,8 @@
 /** How a node asks for the certificate of its chassis; chassis-signer.ts answers. */
 import { randomUUID } from 'node:crypto';
-import { rename, writeFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { KubeClient, loadConnection } from '../../../src/kube/index.ts';
+import { writeAtomically } from '../../process/write-atomically.ts';
 import { chassisSigner } from '../identities.ts';
 import { createRequest } from '../issue.ts';
 import { refusalOf, type SigningRequest, signingRequests } from '../signing-requests.ts';
@@ -31,8 +31,7 @@ export async function obtain(client: KubeClient, node: string, file: string): Pr
     answer = await client.get<SigningRequest>(signingRequests, metadata);
   }
   const certificate = Buffer.from(answer.status.certificate, 'base64').toString('utf8');
-  await writeFile(`${file}.new`, certificate + key, { mode: 0o600, flush: true });
-  await rename(`${file}.new`, file);
+  await writeAtomically(file, certificate + key, { mode: 0o600, flush: true });
 }
 
 /** The same with the token of this pod. */

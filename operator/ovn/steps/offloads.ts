@@ -1,5 +1,6 @@
 /** The offloads of NICs that the userspace datapath reads. It passes on unfinished checksums, and can't cut packets that the NIC has put together. */
-import { readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
+import { writeAtomically } from '../../process/write-atomically.ts';
 import { booted, bootFolder, run, succeeds } from './programs.ts';
 
 /** Holds the offloads that were on, by NIC. */
@@ -22,8 +23,7 @@ export const isVeth = async (nic: string): Promise<boolean> =>
 /** Notes which offloads are on, and switches them off. */
 export async function stopOffloads(nic: string): Promise<void> {
   const stopped = await readStopped();
-  await writeFile(`${file}.new`, JSON.stringify({ ...stopped, [nic]: stopped[nic] ?? (await originalOffloads(nic)) }));
-  await rename(`${file}.new`, file);
+  await writeAtomically(file, JSON.stringify({ ...stopped, [nic]: stopped[nic] ?? (await originalOffloads(nic)) }));
   for (const offload of Object.keys(names)) await succeeds(run('ethtool', ['-K', nic, offload, 'off']));
 }
 
