@@ -4,9 +4,10 @@ import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { missingConfig } from '../../model/role.ts';
 import { type Finding, verdict } from '../../model/verdict.ts';
-import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
+import { formatCidr, overlaps, parseCidr, without } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { clusterLink, linkActivity, tunnelOf } from '../../topology/clusters/links.ts';
+import { hasEgressPath } from '../../topology/egress/egress.ts';
 import { configOf } from '../../topology/join-network/join-network.ts';
 import {
   type Peering,
@@ -105,7 +106,23 @@ function ready(world: World<Inputs>, { name, sides, leftOut }: Peering): Verdict
     const message = `Vpc ${empty.vpc} has no Subnet yet. Create one: it will be reached at once.`;
     return { ...(gap ?? { value: empty.vpc, message }), status: 'True', reason: 'NothingToReach' };
   }
-  return gap ? { ...gap, status: 'True', reason: 'PartlyReachable' } : { status: 'True', reason: 'Ready', message: '' };
+  if (gap) return { ...gap, status: 'True', reason: 'PartlyReachable' };
+  const message = splitSubnetNote(world, own, other) ?? splitSubnetNote(world, other, own) ?? '';
+  return { status: 'True', reason: 'Ready', message };
+}
+
+/** OVN's load balancers can't match a source, so they also send the pods that a peering leaves out into it, if these share a switch with the others. */
+function splitSubnetNote(world: World<Inputs>, own: PeeringSide, other: PeeringSide): string | undefined {
+  if (own.complete || !world.derive(hasEgressPath, own.vpc)) return undefined;
+  const split = world
+    .derive(subnetRanges, own.vpc)
+    .find(
+      ({ range }) => own.reached.some((shared) => overlaps(shared, range)) && without(range, own.reached).length > 0,
+    );
+  return (
+    split &&
+    `Only a part of Subnet ${split.subnet} is shared, so its other pods can't reach the floating IPs and LoadBalancer addresses of Vpc ${other.vpc}. If they need these, move them to a Subnet that the peering leaves out.`
+  );
 }
 
 /** The first range of a list that is in no Subnet of its Vpc. */

@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import { type Condition, findCondition } from '../../../src/api/index.ts';
+import { start } from '../advice/steps.ts';
+
+describe('a VpcPeering that shares a part of a Subnet', () => {
+  const noteOf = (peering: string, egress = 'Distributed') => {
+    const history = start().apply(
+      'Vpc left {}',
+      'Vpc right {}',
+      `Subnet left {vpc: left, cidrs: [10.71.0.0/24, 'fd00:71::/64'], egress: {mode: ${egress}}}`,
+      'Subnet right {vpc: right, cidrs: [10.72.0.0/24]}',
+      `VpcPeering both {${peering}}`,
+    );
+    const { reason, message } = findCondition(history.status('VpcPeering/both').conditions as Condition[], 'Ready')!;
+    assert.equal(reason, 'Ready');
+    return message;
+  };
+
+  it('names the Subnet, on either side and in either family', () => {
+    const note = /Only a part of Subnet left .* of Vpc right\./;
+    assert.match(noteOf('vpc: left, peer: right, cidrs: [10.71.0.0/25]'), note);
+    assert.match(noteOf("vpc: right, peer: left, peerCidrs: [10.71.0.0/24, 'fd00:71::/65']"), note);
+  });
+
+  it('says nothing about whole ranges, or about pods that have no way out', () => {
+    assert.equal(noteOf('vpc: left, peer: right, cidrs: [10.71.0.0/24]'), '');
+    assert.equal(noteOf('vpc: left, peer: right, cidrs: [10.71.0.0/25, 10.71.0.128/25]'), '');
+    assert.equal(noteOf('vpc: left, peer: right, cidrs: [10.71.0.0/25]', 'None'), '');
+  });
+});
