@@ -112,6 +112,23 @@ describe('pods on a physical network', function () {
     }
   });
 
+  it('are reached through the tunnels from a node whose uplink has no carrier', async () => {
+    await cluster.bed.external.cut('n1');
+    try {
+      for (const index of [0, 1]) {
+        await assertSeen(web.from, far.addresses[index]!, web.addresses[index], 'web at far');
+        await assertSeen(far.from, web.addresses[index]!, far.addresses[index], 'far at web');
+        await assertSeen(web.from, near.addresses[index]!, web.addresses[index], 'web at near');
+      }
+    } finally {
+      await cluster.bed.external.restore('n1');
+    }
+    for (const [index, own] of host.addresses.entries()) {
+      await assertSeen(host.from, near.addresses[index]!, own, 'the host at near');
+      await assertSeen(db.from, near.addresses[index]!, db.addresses[index], 'db at near');
+    }
+  });
+
   it('are traced as their packets go', async () => {
     const [outside = ''] = host.addresses;
     const ways = [

@@ -39,8 +39,10 @@ export function databaseFacts({ database, facts }: Core): Task {
       facts('UserspaceNics')(local, { byBridge: userspaceNics(database) });
     for (const { table, row } of changes) {
       if (table !== 'Interface' || row.type === 'geneve') continue;
-      const number = Number(database.interfaceRow(row.name)?.ofport);
-      facts('SwitchPort')(row.name, number > 0 ? { number } : undefined);
+      const now = database.interfaceRow(row.name);
+      const number = Number(now?.ofport);
+      const carrier = now?.link_state === 'down' ? ({ lacksCarrier: true } as const) : {};
+      facts('SwitchPort')(row.name, number > 0 ? { number, ...carrier } : undefined);
     }
   });
   return {};

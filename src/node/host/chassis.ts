@@ -30,9 +30,9 @@ import {
   registrationKey,
 } from '../ownership.ts';
 import { entry } from '../rows.ts';
+import { bridgeMappings } from '../uplinks/bridge-mappings.ts';
 import { chassisMacs } from '../uplinks/chassis-macs.ts';
 import { hardwareOffload } from '../uplinks/hardware-offload.ts';
-import { bridgeMappings } from '../uplinks/uplink.ts';
 import { wantedDpdk } from './dpdk.ts';
 import { chosenMonitorAll, setsMonitorAll } from './monitor-all.ts';
 import { encapTypes, guardedPorts, tunnelPermit } from './tunnel-guard.ts';

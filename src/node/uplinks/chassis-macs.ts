@@ -4,13 +4,12 @@
  * switches would see it move from port to port.
  */
 import { createHash } from 'node:crypto';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { compare } from '../../model/precedence.ts';
-import { subnetsThatAre } from '../../model/tenant-indexes.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/join-network/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { chassisMacsKey } from '../ownership.ts';
+import { networksWithPods } from './bridge-mappings.ts';
 import { isAttached } from './uplink.ts';
 
 /** The prefix of these addresses; `0a:58` and `0a:59` follow from IP addresses. */
@@ -22,17 +21,11 @@ export function chassisMacs(world: World<AgentInputs>, node: string): string | u
   const installation = configOf(world)?.meta.uid;
   if (installation === undefined) return present;
   const foreign = (present ?? '').split(',').filter((entry) => entry !== '' && !entry.includes(`:${prefix}`));
-  const networks = world
-    .list(subnetsThatAre, 'External')
-    .flatMap((name) => {
-      const subnet = world.get('Subnet', name);
-      return isPhysical(subnet) ? (subnet?.spec.physical?.providerNetwork ?? []) : [];
-    })
-    .filter((network) => {
-      const uplink = world.get('Uplink', network);
-      return uplink !== undefined && isAttached(uplink);
-    });
-  const own = [...new Set(networks)].sort(compare).map((network) => `${network}:${macOn(installation, node, network)}`);
+  const networks = [...networksWithPods(world)].filter((network) => {
+    const uplink = world.get('Uplink', network);
+    return uplink !== undefined && isAttached(uplink);
+  });
+  const own = networks.sort(compare).map((network) => `${network}:${macOn(installation, node, network)}`);
   const all = [...foreign, ...own].join(',');
   return all === '' && present === undefined ? undefined : all;
 }

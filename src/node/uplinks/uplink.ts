@@ -73,14 +73,3 @@ export function recallUplink(owner: string, row: ReplicaRow): { network: string;
     return undefined;
   }
 }
-
-/** `Open_vSwitch.external_ids:ovn-bridge-mappings`: what others map, then our ProviderNetworks, then `more`; `undefined` when there is none. */
-export function bridgeMappings(world: World<AgentInputs>, more: readonly string[] = []): string | undefined {
-  const foreign = world.get('OpenVSwitch', local)?.foreignMappings ?? [];
-  const own = world.all('Uplink').flatMap((network) => {
-    const facts = world.get('Uplink', network);
-    return facts && isAttached(facts) ? [`${network}:${facts.bridge}`] : [];
-  });
-  const all = [...new Set([...foreign, ...own, ...more])];
-  return all.length === 0 ? undefined : all.join(',');
-}

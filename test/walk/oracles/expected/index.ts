@@ -33,19 +33,13 @@ export function expectedCells(view: View, entry: BedNode): readonly Cell[] {
   // Most pairs are strangers, and the traffic during the changes tries them too.
   return cells
     .filter(({ path }) => !path.endsWith('of an unrelated Vpc') || view.dice.chance(0.35))
-    .map((cell) => (needsLostLink(view, cell, entry) ? { ...cell, must: false } : cell));
+    .map((cell) => (needsLostLink(view, cell) ? { ...cell, must: false } : cell));
 }
 
-/** Each node reaches the pods on a physical network through its own link to that network, and not through a tunnel. */
-function needsLostLink(view: View, { path, question: [from, , address], may }: Cell, entry: BedNode): boolean {
-  const { nodes } = view.stage;
-  const unplugged = nodes.running.find(({ name }) => nodes.stateOf(name) === 'unplugged');
-  if (unplugged === undefined) return false;
-  const pods = view.pods('ipv4').filter(({ witness }) => witness === from || may.includes(witness));
-  const passesNode =
-    [from, ...may, ...pods.map(({ node }) => node)].includes(unplugged.name) ||
-    Object.values(unplugged.address).includes(address) ||
-    path === 'load balancer by BGP' ||
-    (path === 'load balancer on the nodes' && entry === unplugged);
-  return passesNode && pods.some((pod) => view.isPhysical(pod));
+/** A pod on a physical network is cut off while its own node has no link to that network. */
+function needsLostLink(view: View, { question: [from], may }: Cell): boolean {
+  return view
+    .pods('ipv4')
+    .filter(({ witness }) => witness === from || may.includes(witness))
+    .some((pod) => view.isPhysical(pod) && view.stage.nodes.stateOf(pod.node) === 'unplugged');
 }
