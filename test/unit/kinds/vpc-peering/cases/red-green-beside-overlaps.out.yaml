@@ -86,7 +86,7 @@ reports:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
     Programmed: True Programmed
-    Ready: True Ready
+    Ready: "True Ready: Only a part of Subnet green is shared, so its other pods can't reach the floating IPs and LoadBalancer addresses of Vpc red. If they need these, move them to a Subnet that the peering leaves out."
     status:
       cidrs:
         - 10.1.0.0/24
