@@ -76,9 +76,16 @@ export function toNodePort(view: View, client: LivePod, family: Family): Cell {
   return answeredBy('NodePort from a pod', question, may, must && !isLocal(service));
 }
 
-/** The pods named p0 have hostPorts, which work only in the default Vpc. */
+function hasHostPort(view: View, { namespace, name }: LivePod): boolean {
+  const { containers = [] } = (view.stage.objects.get(`Pod ${namespace}/${name}`)?.spec ?? {}) as {
+    readonly containers?: readonly { readonly ports?: readonly { readonly hostPort?: number }[] }[];
+  };
+  return containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort === hostPortOf(namespace)));
+}
+
+/** A hostPort works only in the default Vpc. */
 export function toHostPorts(view: View, family: Family): readonly Cell[] {
-  const owners = view.pods(family).filter(({ name }) => name === 'p0');
+  const owners = view.pods(family).filter((pod) => hasHostPort(view, pod));
   return owners.flatMap((pod) =>
     view.stage.nodes.running.map((node) => {
       const may = node.name === pod.node && view.place(pod).vpc === 'default' ? [pod] : [];
