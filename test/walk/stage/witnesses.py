@@ -1,6 +1,6 @@
 # One process with sockets in many network namespaces: server and client for every pod. Each line of input is a request; see witnesses.ts.
 # Every payload names its sender, so a packet that reaches a foreign pod is noticed even if no answer gets back.
-import ctypes, errno, fcntl, json, os, select, socket, struct, sys, time
+import ctypes, errno, fcntl, json, os, select, signal, socket, struct, sys, time
 
 libc = ctypes.CDLL(None, use_errno=True)
 home = os.open('/proc/self/ns/net', os.O_RDONLY)
@@ -202,6 +202,8 @@ def handle(request):
         arrivals.clear()
     reply(request, result)
 
+# Ctrl-C reaches this process too. It ends when the walk closes its input.
+signal.signal(signal.SIGINT, signal.SIG_IGN)
 poll.register(0, select.EPOLLIN)
 pending, due = b'', 0
 while True:
