@@ -111,7 +111,10 @@ function ready(world: World<Inputs>, { name, sides, leftOut }: Peering): Verdict
   return { status: 'True', reason: 'Ready', message };
 }
 
-/** OVN's load balancers can't match a source, so they also send the pods that a peering leaves out into it, if these share a switch with the others. */
+/**
+ * A load balancer applies to a whole switch, whatever the source. So packets from the unshared part of a Subnet to the peer's external addresses
+ * are translated too, and the peering then drops them.
+ */
 function splitSubnetNote(world: World<Inputs>, own: PeeringSide, other: PeeringSide): string | undefined {
   if (own.complete || !world.derive(hasEgressPath, own.vpc)) return undefined;
   const split = world

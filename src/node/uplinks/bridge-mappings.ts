@@ -15,7 +15,7 @@ export function networksWithPods(world: World<AgentInputs>): ReadonlySet<string>
   );
 }
 
-/** The carrier comes from the database, because a restarted agent does not know an uplink's state at first. */
+/** Whether the NIC has no carrier or is gone. The carrier comes from Open vSwitch's database, because a restarted agent does not know an uplink's state at first. */
 function isCutOff(world: World<AgentInputs>, { state, memory }: UplinkFacts): boolean {
   const port = memory && world.get('SwitchPort', portOfUplink(memory));
   return port ? port.lacksCarrier === true : state === 'InterfaceNotFound';
